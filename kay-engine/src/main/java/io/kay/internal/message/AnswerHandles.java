@@ -16,6 +16,8 @@ import io.kay.Answer;
  */
 public final class AnswerHandles {
 
+    private static final Answer<?> UNASKED = Answer.ofBits(1, 0);
+
     private AnswerHandles() {}
 
     /** The hash of the name of a message class, or of a schema. */
@@ -31,8 +33,9 @@ public final class AnswerHandles {
      * The handle of a question that was sent instead of asked. It differs from {@link Answer#none()}: a restart turns
      * questions into messages, and their handlers must decide as before.
      */
+    @SuppressWarnings("unchecked") // it has no value
     public static <R> Answer<R> unasked() {
-        return Answer.ofBits(1, 0);
+        return (Answer<R>) UNASKED;
     }
 
     public static boolean isUnasked(Answer<?> handle) {

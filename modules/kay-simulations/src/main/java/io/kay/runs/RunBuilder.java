@@ -31,7 +31,7 @@ import io.kay.internal.runs.Model;
 import io.kay.internal.runs.SystemRuns;
 import io.kay.internal.runs.state.Population;
 import io.kay.internal.space.SharedSpace;
-import io.kay.space.Space;
+import io.kay.space.Fillable;
 
 /**
  * Describes a {@link Run}. For one thread at a time.
@@ -245,12 +245,13 @@ public final class RunBuilder {
     }
 
     /**
-     * Lets the last phase or population put records into spaces. When it has ended, they replace all that the spaces had.
+     * Lets the last phase or population put into spaces and layers. When it has ended, its puts replace all that a space
+     * had, and are combined with what a layer had.
      *
-     * @param filled the spaces
+     * @param filled the spaces and layers
      * @return this builder
      */
-    public RunBuilder fills(Space<?>... filled) {
+    public RunBuilder fills(Fillable... filled) {
         if (populatedLast) {
             Model.Births last = populations.removeLast();
             populations.add(new Model.Births(last.description(), last.population(), with(last.fills(), filled)));
@@ -262,8 +263,8 @@ public final class RunBuilder {
     }
 
     /** Spaces are known by their positions in the model, which are the same on all machines. */
-    private List<Integer> with(List<Integer> positions, Space<?>[] more) {
-        List<SharedSpace> added = Stream.of(more).map(Space::shared).distinct().toList();
+    private List<Integer> with(List<Integer> positions, Fillable[] more) {
+        List<SharedSpace> added = Stream.of(more).map(Fillable::shared).distinct().toList();
         added.stream().filter(space -> !spaces.contains(space)).forEach(spaces::add);
         return Stream.concat(positions.stream(), added.stream().map(spaces::indexOf)).distinct().toList();
     }

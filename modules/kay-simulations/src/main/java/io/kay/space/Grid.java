@@ -5,7 +5,6 @@ import static java.lang.invoke.MethodType.methodType;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 
-import io.kay.internal.space.Axis;
 import io.kay.internal.space.Geometry;
 import io.kay.internal.space.Layout;
 import io.kay.internal.space.Pair;
@@ -26,7 +25,6 @@ import io.kay.internal.space.Templates;
  */
 public abstract class Grid<T extends Record> extends Space<T> {
 
-    private static final int MOST_CELLS = 1 << 28;
     private static final int OUTSIDE = -1;
     private static final ClassValue<MethodHandle> CONSTRUCTORS = new ClassValue<>() {
         @Override
@@ -67,11 +65,7 @@ public abstract class Grid<T extends Record> extends Space<T> {
      * @throws IllegalArgumentException if a component has another type, or the cells are not 1 to 2<sup>28</sup>
      */
     public static <T extends Record> Grid<T> of(Class<T> type, int columns, int rows) {
-        if (columns < 1 || rows < 1 || (long) columns * rows > MOST_CELLS) {
-            throw new IllegalArgumentException("A grid cannot have " + columns + " by " + rows + " cells; give it 1 to "
-                    + MOST_CELLS + " in all, or use a Plane, which may be larger");
-        }
-        return of(type, new Geometry(Axis.of(columns, columns), Axis.of(rows, rows), true));
+        return of(type, Geometry.ofGrid(columns, rows));
     }
 
     @SuppressWarnings("unchecked") // the constructor gets the type

@@ -32,7 +32,7 @@ import io.kay.internal.space.Templates;
  *
  * @param <T> the type of the records
  */
-public abstract class Space<T extends Record> {
+public abstract non-sealed class Space<T extends Record> implements Fillable {
 
     final Class<T> type;
     final Geometry geometry;
@@ -45,8 +45,8 @@ public abstract class Space<T extends Record> {
         this.type = type;
         this.geometry = geometry;
         this.stride = layout.stride();
-        this.content = new Content(name(type, geometry), geometry, layout);
-        this.cells = content.cells();
+        this.cells = new Cells(name(type, geometry), geometry, stride);
+        this.content = new Content(name(type, geometry), geometry, layout, cells);
         this.puts = content.next();
     }
 
@@ -68,8 +68,8 @@ public abstract class Space<T extends Record> {
         return size;
     }
 
-    /** {@return the side of this space that a run drives} */
     @Internal
+    @Override
     public final SharedSpace shared() {
         return content;
     }

@@ -8,7 +8,7 @@ final class Fills {
 
     private Fills() {}
 
-    static void fill(Space<?> space, Runnable phase) {
+    static void fill(Fillable space, Runnable phase) {
         space.shared().open();
         phase.run();
         space.shared().seal();

@@ -1,10 +1,10 @@
 package io.kay.internal.space;
 
 import java.lang.invoke.VarHandle;
+import java.nio.LongBuffer;
 import java.util.Arrays;
 import java.util.ConcurrentModificationException;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * The entries that a space shows, sorted by cell and then by their words. An empty cell costs two bits, so the index of
@@ -19,13 +19,9 @@ import java.util.stream.IntStream;
  * <p>Each band of cells has its own part of all three arrays, with one more slot for its end. So threads sort the bands
  * independently. Any thread may read, and {@link #requireUnchanged} tells it if a sort has interfered.
  */
-public final class Cells {
+public final class Cells extends Shown {
 
     private static final int BLOCK_SHIFT = 5;
-    private static final int MOST_BANDS_SHIFT = 8;
-    private static final int LEAST_BAND_SHIFT = 8;
-    /** Fewer words are sorted sooner than another thread wakes up. */
-    private static final int WORTH_THREADS = 20_000;
     /** Leaves room for the sum of two indexes. */
     private static final int MOST_WORDS = 1 << 30;
 
@@ -42,19 +38,14 @@ public final class Cells {
     /** Odd during a change. Fences order it with the arrays, as in a sequence lock. */
     private int version;
 
-    Cells(String name, Geometry geometry, int stride) {
+    public Cells(String name, Geometry geometry, int stride) {
         this.name = name;
         this.geometry = geometry;
         this.stride = stride;
         int cells = geometry.cells();
-        bandShift = Math.max(LEAST_BAND_SHIFT, Integer.SIZE - Integer.numberOfLeadingZeros(cells) - MOST_BANDS_SHIFT);
+        bandShift = Puts.bandShift(cells);
         firsts = new int[(cells >>> bandShift) + 2];
         blocks = new long[(cells >>> BLOCK_SHIFT) + 1];
-    }
-
-    /** A place for the puts that {@link #show} takes. */
-    Puts newPuts() {
-        return new Puts(name, stride, bandShift, firsts.length - 1);
     }
 
     /** Begins a read. */
@@ -115,16 +106,22 @@ public final class Cells {
         return Pair.first(block) + Integer.bitCount(Pair.second(block) & ~(-1 << cell));
     }
 
-    /** Replaces the content by sealed puts. */
+    /** The puts replace the content. */
+    @Override
     void show(Puts puts) {
         beginChange();
         reserve(puts);
-        IntStream bands = IntStream.range(0, puts.bands());
-        (size() * stride < WORTH_THREADS ? bands : bands.parallel()).forEach(band -> sort(band, puts.pages(band)));
+        puts.forEachBand(band -> sort(band, puts.pages(band)));
         endChange();
     }
 
-    /** Shows nothing, and gives up the memory of the entries. */
+    @Override
+    LongBuffer entries() {
+        return LongBuffer.wrap(words, 0, size() * stride);
+    }
+
+    /** Also gives up the memory of the entries. */
+    @Override
     void clear() {
         beginChange();
         Arrays.fill(firsts, 0);

@@ -6,13 +6,12 @@ import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a space shows, and what it will show next. Puts and checkpoints have the same bytes, with little-endian numbers:
+ * What a space or a layer shows, and what it will show next. Puts and checkpoints have the same bytes, with little-endian numbers:
  *
  * <pre>
  * | CRC-32C of the rest: 4 | version: 4 | length of the description: 4 | description in UTF-8 | entries |
@@ -27,24 +26,31 @@ public final class Content implements SharedSpace {
     private final String name;
     private final String description;
     private final Geometry geometry;
-    private final int stride;
-    private final Cells cells;
+    private final Shown shown;
     private final Puts puts;
     /** The lock guards it. */
     private @Nullable String run;
 
     /**
-     * An empty content.
+     * The empty content of a space.
      *
      * @param name what errors call the space
      */
-    public Content(String name, Geometry geometry, Layout layout) {
+    public Content(String name, Geometry geometry, Layout layout, Cells cells) {
+        this(name, describe(geometry) + " with (" + layout.description() + ")", geometry, layout.stride(), cells);
+    }
+
+    /** The empty content of a layer. */
+    public Content(String name, Geometry geometry, Numbers numbers) {
+        this(name, describe(geometry) + " with " + numbers.description(), geometry, 1, numbers);
+    }
+
+    private Content(String name, String description, Geometry geometry, int stride, Shown shown) {
         this.name = name;
+        this.description = description;
         this.geometry = geometry;
-        this.stride = layout.stride();
-        this.description = describe(geometry) + " with (" + layout.description() + ")";
-        this.cells = new Cells(name, geometry, stride);
-        this.puts = cells.newPuts();
+        this.shown = shown;
+        this.puts = new Puts(name, stride, geometry.cells());
     }
 
     private static String describe(Geometry geometry) {
@@ -53,10 +59,6 @@ public final class Content implements SharedSpace {
         return (columns.isWrapped() ? "a wrapped " : "a ")
                 + (geometry.isGrid() ? "grid of " + columns.cells() + " by " + rows.cells() + " cells"
                         : "plane of " + columns.length() + " by " + rows.length() + " in " + rows.cells() + " rows");
-    }
-
-    public Cells cells() {
-        return cells;
     }
 
     public Puts next() {
@@ -96,7 +98,7 @@ public final class Content implements SharedSpace {
     @Override
     public byte[] puts() {
         puts.requireKept();
-        return write(IntStream.range(0, puts.bands()).mapToLong(puts::words).sum(), entries -> {
+        return write(puts.words(), entries -> {
             for (int band = 0; band < puts.bands(); band++) {
                 puts.pages(band).forEach(page -> entries.put(page, Puts.FIRST, Puts.end(page) - Puts.FIRST));
             }
@@ -107,26 +109,28 @@ public final class Content implements SharedSpace {
     public void show(List<byte[]> putsOfOthers) {
         puts.requireKept();
         putsOfOthers.stream().map(this::read).toList().parallelStream().forEach(it -> puts.addAll(it, geometry));
-        cells.show(puts);
+        shown.show(puts);
         puts.forget();
     }
 
     @Override
     public byte[] content() {
-        int words = cells.size() * stride;
-        return write(words, entries -> entries.put(cells.words(), 0, words));
+        LongBuffer all = shown.entries();
+        return write(all.remaining(), entries -> entries.put(all));
     }
 
     @Override
     public void restore(byte[] content) {
-        puts.forget();
-        show(List.of(content));
+        LongBuffer entries = read(content);
+        clear();
+        puts.addAll(entries, geometry);
+        show(List.of());
     }
 
     @Override
     public void clear() {
         puts.free();
-        cells.clear();
+        shown.clear();
     }
 
     private byte[] write(long words, Consumer<LongBuffer> entries) {

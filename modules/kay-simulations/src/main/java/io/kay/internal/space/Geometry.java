@@ -14,8 +14,18 @@ public record Geometry(Axis columns, Axis rows, boolean isGrid) {
     public static final int GRID_BITS = Integer.SIZE;
     public static final int PLANE_BITS = 2 * Long.SIZE;
 
+    private static final int MOST_CELLS = 1 << 28;
     /** Times the length of a side, this is more than all rounding errors in a distance or in the border of a cell. */
     private static final double SLACK = 0x1p-46;
+
+    /** @throws IllegalArgumentException if there are no cells or too many */
+    public static Geometry ofGrid(int columns, int rows) {
+        if (columns < 1 || rows < 1 || (long) columns * rows > MOST_CELLS) {
+            throw new IllegalArgumentException("A grid cannot have " + columns + " by " + rows + " cells; give it 1 to "
+                    + MOST_CELLS + " in all, or use a Plane, which may be larger");
+        }
+        return new Geometry(Axis.of(columns, columns), Axis.of(rows, rows), true);
+    }
 
     public Geometry wrapped() {
         return new Geometry(columns.wrapped(), rows.wrapped(), isGrid);

@@ -5,7 +5,7 @@ public final class Pair {
 
     private Pair() {}
 
-    static long of(int first, int second) {
+    public static long of(int first, int second) {
         return ((long) first << Integer.SIZE) | Integer.toUnsignedLong(second);
     }
 

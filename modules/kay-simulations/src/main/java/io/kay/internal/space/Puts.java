@@ -7,6 +7,8 @@ import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,10 @@ public final class Puts {
     static final int FIRST = 1;
 
     private static final int PAGE_WORDS = 1024;
+    private static final int MOST_BANDS_SHIFT = 8;
+    private static final int LEAST_BAND_SHIFT = 8;
+    /** Fewer words are sorted sooner than another thread wakes up. */
+    private static final int WORTH_THREADS = 20_000;
     /** A page without room. While the space is closed, it is the only one that a thread has. */
     private static final long[] FULL = {FIRST};
     private static final MethodHandle FIND_PAGE = findPage();
@@ -71,12 +77,18 @@ public final class Puts {
         }
     }
 
-    Puts(String name, int stride, int bandShift, int bands) {
+    Puts(String name, int stride, int cells) {
         this.name = name;
         this.stride = stride;
-        this.bandShift = bandShift;
+        this.bandShift = bandShift(cells);
+        int bands = (cells >>> bandShift) + 1;
         this.bands = Stream.<List<long[]>>generate(ArrayList::new).limit(bands).toList();
         this.ofThread = ThreadLocal.withInitial(() -> new Writer(bands));
+    }
+
+    /** The band of a cell is its number without so many low bits. */
+    static int bandShift(int cells) {
+        return Math.max(LEAST_BAND_SHIFT, Integer.SIZE - Integer.numberOfLeadingZeros(cells) - MOST_BANDS_SHIFT);
     }
 
     /** The calling thread's page for a cell, with room for an entry at its {@link #end}. Any thread. */
@@ -231,6 +243,17 @@ public final class Puts {
             words += end(page) - FIRST;
         }
         return words;
+    }
+
+    /** The words of all bands. */
+    long words() {
+        return IntStream.range(0, bands()).mapToLong(this::words).sum();
+    }
+
+    /** Works on all bands, with several threads if there is much to do. */
+    void forEachBand(IntConsumer work) {
+        IntStream all = IntStream.range(0, bands());
+        (words() < WORTH_THREADS ? all : all.parallel()).forEach(work);
     }
 
     int bands() {

@@ -3,7 +3,7 @@ package io.kay.internal.space;
 import java.util.List;
 
 /**
- * What a run does with a space, in each process. For one thread at a time, and only while no step of the run is under way.
+ * What a run does with a space or a layer, in each process. For one thread at a time, and only while no step of the run is under way.
  *
  * <p>A phase that fills the space is {@link #open} in all processes, the step, {@link #seal} in all, and {@link #show} in
  * all, with the {@link #puts} of the other processes. Until then, handlers see the former content.
@@ -37,7 +37,7 @@ public interface SharedSpace {
     byte[] puts();
 
     /**
-     * Replaces the content by the puts of this process and those of the others, which may come in any order.
+     * Shows the puts of this process and those of the others, which may come in any order.
      *
      * @throws IllegalStateException if a handler that has put something was undone
      */

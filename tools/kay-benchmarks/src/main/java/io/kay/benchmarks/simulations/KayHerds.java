@@ -1,6 +1,11 @@
 package io.kay.benchmarks.simulations;
 
-import static io.kay.benchmarks.simulations.KayHerds_Animal__Fields.WOLF;
+import static io.kay.benchmarks.simulations.Meadow.DIRECTIONS;
+import static io.kay.benchmarks.simulations.Meadow.FROM_GRASS;
+import static io.kay.benchmarks.simulations.Meadow.FROM_SHEEP;
+import static io.kay.benchmarks.simulations.Meadow.REGROWTH;
+import static io.kay.benchmarks.simulations.Meadow.SHEEP_BIRTH;
+import static io.kay.benchmarks.simulations.Meadow.WOLF_BIRTH;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,118 +20,120 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.benchmarks.kay.Kay;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.query.Query;
 import io.kay.sim.SeededRandom;
 import io.kay.space.Grid;
+import io.kay.space.Layer;
 
 /**
- * Wolves and sheep in a plain actor class. The animals of a cell draw lots: the first sheep gets the grass, and the first
- * wolves get the first sheep. As on all sides, the {@link Meadow} has the grass. Only the driver's thread touches it.
+ * Wolves and sheep in plain actor classes. The animals of a cell draw lots: the first wolves get the first sheep, and the
+ * sheep with the highest bid gets the grass. A bid is the tick at which the grass will be back, times {@link #LOTS}, plus a
+ * lot. So one layer both decides who eats and lets the grass grow. The {@link Meadow} only has the beginning.
+ *
+ * <p>A sheep looks at the grass in phases of their own, in which the processor waits for the memory of many cells at once.
  */
 @SuppressWarnings("NullAway.Init") // kay sets the fields
 final class KayHerds implements Run {
 
+    private static final int LOTS = 1 << 20;
+
     record Lot(int number) {}
 
-    record Grids(Grid<Lot> pack, Grid<Lot> flock, Grid<Lot> grass, Grid<Lot> prey) {}
+    record Land(Layer grass, Grid<Lot> pack, Grid<Lot> prey) {}
 
-    record Start(long seed, boolean wolf, int x, int y, double energy) {}
+    record Start(long seed, int x, int y, double energy) {}
 
-    @ActorType
-    static class Animal {
-        private final Grids grids;
+    abstract static class Animal {
+        protected final Land land;
         private World world;
-        private SeededRandom random;
-        private boolean wolf;
-        private int x, y, lot;
+        protected SeededRandom random;
+        protected int x, y, lot, seen;
         private double energy;
 
-        Animal(Grids grids) { this.grids = grids; }
+        Animal(Land land) { this.land = land; }
 
         @Spawn
         public void born(Start start) {
             random = new SeededRandom(start.seed);
-            wolf = start.wolf;
             x = start.x;
             y = start.y;
             energy = start.energy;
-            meetWolves();
         }
 
         public void walk() {
-            int around = (5 + random.nextInt(Meadow.DIRECTIONS)) % 9; // of nine cells, it skips the middle one
-            x = grids.flock.wrapX(x + around % 3 - 1);
-            y = grids.flock.wrapY(y + around / 3 - 1);
-            draw(wolf ? grids.pack : grids.flock);
+            int around = (5 + random.nextInt(DIRECTIONS)) % 9; // of nine cells, it skips the middle one
+            x = land.pack.wrapX(x + around % 3 - 1);
+            y = land.pack.wrapY(y + around / 3 - 1);
         }
 
-        public Fate graze() { return wolf ? Fate.LIVE : eat(wins(grids.grass, grids.grass) ? Meadow.FROM_GRASS : 0); }
+        boolean won(Grid<Lot> lottery, int prizes) { return prizes > 0 && lottery.rank(x, y, new Lot(lot)) < prizes; }
 
-        public Fate hunt() { return wolf ? eat(wins(grids.pack, grids.prey) ? Meadow.FROM_SHEEP : 0) : flee(); }
-
-        private Fate flee() { return wins(grids.prey, grids.pack) ? Fate.DIE : Fate.LIVE; }
-
-        private Fate eat(int food) {
-            energy += food - 1;
-            if (energy < (wolf ? 0 : 1)) {
-                return Fate.DIE;
-            }
-            meetWolves();
-            if (random.nextDouble() < (wolf ? Meadow.WOLF_BIRTH : Meadow.SHEEP_BIRTH)) {
-                Start young = new Start(random.nextLong(), wolf, x, y, energy /= 2);
+        Fate eat(Class<? extends Animal> kind, boolean finds, int food, int least, double fertility) {
+            boolean lives = (energy += finds ? food - 1 : -1) >= least;
+            if (lives && random.nextDouble() < fertility) {
+                Start young = new Start(random.nextLong(), x, y, energy /= 2);
                 // A lambda that used a field would give each call of the handler a new object.
-                world.create(Animal.class, it -> it.born(young));
+                world.create(kind, it -> it.born(young));
             }
-            return Fate.LIVE;
+            return lives ? Fate.LIVE : Fate.DIE;
         }
+    }
 
-        private void meetWolves() {
-            if (!wolf && grids.pack.count(x, y) > 0) {
-                draw(grids.prey);
+    @ActorType
+    static class Sheep extends Animal {
+        Sheep(Land land) { super(land); }
+
+        public void look() { seen = land.grass.get(x, y); }
+
+        public void bid(int tick) {
+            lot = -1;
+            if (seen / LOTS <= tick) {
+                land.grass.put(x, y, lot = (tick + REGROWTH) * LOTS + random.nextInt(LOTS));
             }
         }
 
-        private void draw(Grid<Lot> lottery) {
-            lot = random.nextInt();
-            lottery.put(x, y, new Lot(lot));
+        public Fate graze() { return eat(Sheep.class, seen == lot, FROM_GRASS, 1, SHEEP_BIRTH); }
+
+        public void meetWolves() {
+            if ((seen = land.pack.count(x, y)) > 0) {
+                land.prey.put(x, y, new Lot(lot = random.nextInt()));
+            }
         }
 
-        /** Whether its lot in a lottery comes early enough for one of the others in its cell. */
-        private boolean wins(Grid<Lot> lottery, Grid<Lot> others) {
-            return others.count(x, y) > 0 && lottery.rank(x, y, new Lot(lot)) < others.count(x, y);
-        }
+        public Fate flee() { return won(land.prey, seen) ? Fate.DIE : Fate.LIVE; }
+    }
+
+    @ActorType
+    static class Wolf extends Animal {
+        Wolf(Land land) { super(land); }
+
+        public void lurk() { land.pack.put(x, y, new Lot(lot = random.nextInt())); }
+
+        public Fate hunt() { return eat(Wolf.class, won(land.pack, land.prey.count(x, y)), FROM_SHEEP, 0, WOLF_BIRTH); }
     }
 
     private final Meadow meadow;
+    private final Land land;
     private final ActorSystem system;
-    private final io.kay.runs.Run run;
+    private io.kay.runs.Run run;
 
     KayHerds(int count, long seed, Function<ActorSystemBuilder, ActorSystem> start) {
-        SeededRandom scatter = new SeededRandom(seed);
-        meadow = new Meadow(count, scatter);
+        SeededRandom random = new SeededRandom(seed);
+        meadow = new Meadow(count, random);
         int side = meadow.side();
-        List<Start> all = new ArrayList<>();
-        meadow.populate(count, scatter,
-                (cell, energy) -> all.add(new Start(scatter.nextLong(), false, cell % side, cell / side, energy)),
-                (cell, energy) -> all.add(new Start(scatter.nextLong(), true, cell % side, cell / side, energy)));
-        Grids grids = new Grids(Grid.of(Lot.class, side, side), Grid.of(Lot.class, side, side),
-                Grid.of(Lot.class, side, side), Grid.of(Lot.class, side, side));
-        system = start.apply(Kay.builder(Animal.class, grids));
-        Actors<Animal> animals = system.actors(Animal.class);
-        var model = io.kay.runs.Run.of(system).populate(animals, all.size(), (it, i, _) -> it.born(all.get(i)));
-        model.phase(animals, Animal::walk).fills(grids.pack, grids.flock).phase(() -> mow(grids)).fills(grids.grass);
-        run = model.phase(animals, Animal::graze).fills(grids.prey).phase(animals, Animal::hunt).start();
-    }
-
-    /** Gives the grass of each cell to its first sheep, by putting that lot into a grid that all machines see. */
-    private void mow(Grids grids) {
-        for (var sheep : grids.flock.near(0, 0, meadow.side())) {
-            if (meadow.hasGrass(sheep.dy() * meadow.side() + sheep.dx())) {
-                meadow.graze(sheep.dy() * meadow.side() + sheep.dx());
-                grids.grass.put(sheep.dx(), sheep.dy(), sheep.value());
-            }
-        }
-        meadow.grow();
+        List<Start> flock = new ArrayList<>(), pack = new ArrayList<>();
+        meadow.populate(count, random, (at, fat) -> flock.add(new Start(random.nextLong(), at % side, at / side, fat)),
+                (at, fat) -> pack.add(new Start(random.nextLong(), at % side, at / side, fat)));
+        land = new Land(Layer.ofMaxima(side, side), Grid.of(Lot.class, side, side), Grid.of(Lot.class, side, side));
+        system = start.apply(Kay.builder(Map.of(Sheep.class, land, Wolf.class, land)));
+        Actors<Sheep> sheep = system.actors(Sheep.class);
+        Actors<Wolf> wolves = system.actors(Wolf.class);
+        var model = io.kay.runs.Run.of(system).populate(sheep, flock::stream, (it, row, _) -> it.born(row));
+        model.populate(wolves, pack::stream, (it, row, _) -> it.born(row));
+        model.phase(() -> meadow.sow((x, y, grownAt) -> land.grass.put(x, y, grownAt * LOTS))).when(tick -> tick == 1);
+        model.fills(land.grass).phase(wolves, Wolf::walk).phase(wolves, Wolf::lurk).fills(land.pack);
+        model.phase(sheep, Sheep::walk).phase(sheep, Sheep::look).phase(sheep, it -> it.bid((int) run.tick()));
+        model.fills(land.grass).phase(sheep, Sheep::look).phase(sheep, Sheep::graze).phase(sheep, Sheep::meetWolves);
+        run = model.fills(land.prey).phase(wolves, Wolf::hunt).phase(sheep, Sheep::flee).start();
     }
 
     @Override
@@ -134,8 +141,8 @@ final class KayHerds implements Run {
 
     @Override
     public Map<String, Double> observe() {
-        Map<Boolean, Long> counts = Query.from(system.actors(Animal.class)).countBy(WOLF).join();
-        return meadow.observe(counts.getOrDefault(false, 0L), counts.getOrDefault(true, 0L));
+        return meadow.observe(system.actors(Sheep.class).count(), system.actors(Wolf.class).count(),
+                cell -> land.grass.get(cell % meadow.side(), cell / meadow.side()) / LOTS <= run.tick());
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kay.benchmarks.simulations;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 import io.kay.sim.SeededRandom;
@@ -14,8 +15,8 @@ final class Meadow {
     static final double SHEEP_BIRTH = 0.4;
     static final double WOLF_BIRTH = 0.2;
     static final int DIRECTIONS = 8;
+    static final int REGROWTH = 10;
 
-    private static final int REGROWTH = 10;
     private static final double AREA_OF_ANIMAL = 100.0 * 100 / 1500;
 
     private final int side;
@@ -44,6 +45,16 @@ final class Meadow {
         random.ints(animals / 3, 0, cells())
                 .sorted()
                 .forEach(cell -> wolf.at(cell, random.nextInt(1, 2 * FROM_SHEEP + 1)));
+    }
+
+    /** Takes the grass of one cell. */
+    interface Field {
+        void grows(int x, int y, int grownAt);
+    }
+
+    /** Gives the grass of the beginning to a side that keeps it itself. */
+    void sow(Field field) {
+        IntStream.range(0, cells()).forEach(cell -> field.grows(cell % side, cell / side, grownAt[cell]));
     }
 
     int side() {
@@ -78,7 +89,11 @@ final class Meadow {
     }
 
     Map<String, Double> observe(long sheep, long wolves) {
-        long grass = IntStream.range(0, cells()).filter(this::hasGrass).count();
+        return observe(sheep, wolves, this::hasGrass);
+    }
+
+    Map<String, Double> observe(long sheep, long wolves, IntPredicate hasGrass) {
+        long grass = IntStream.range(0, cells()).filter(hasGrass).count();
         return new TreeMap<>(Map.of("sheep", (double) sheep, "wolves", (double) wolves, "grass", (double) grass));
     }
 }

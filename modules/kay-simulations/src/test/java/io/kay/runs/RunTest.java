@@ -29,6 +29,7 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.Actors;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
+import io.kay.internal.tick.Tickers;
 import io.kay.runs.Flu.Person;
 import io.kay.runs.RunStatus.State;
 import io.kay.sim.SeededRandom;
@@ -213,7 +214,18 @@ class RunTest {
                 assertThat(run.status().state()).isEqualTo(State.PAUSED);
             }
             assertThat(people.count()).isEqualTo(maker.latest().get("people"));
+            assertThat(Tickers.of(system).failedTick()).isEmpty();
         }
+    }
+
+    @Test
+    void theStopHearsOfAFailedTickThatStaysInTheInstances() {
+        try (Run _ = flu.run(system).start();
+                Run run = Run.of(system).name("ward").phase(() -> people.step(person -> person.faint(7))).start()) {
+            assertThatThrownBy(() -> run.until(2)).isInstanceOf(RunFailedException.class);
+        }
+
+        assertThat(Tickers.of(system).failedTick()).contains("Tick 1 of the run ward");
     }
 
     @Test

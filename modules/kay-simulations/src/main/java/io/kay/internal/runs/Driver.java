@@ -25,6 +25,7 @@ import io.kay.internal.runs.Protocol.Joined;
 import io.kay.internal.runs.Protocol.Leaving;
 import io.kay.internal.runs.Protocol.Outcome;
 import io.kay.internal.runs.Protocol.Wish;
+import io.kay.internal.tick.Tickers;
 import io.kay.runs.Run;
 import io.kay.runs.RunFailedException;
 
@@ -195,6 +196,11 @@ final class Driver {
         doing = "at the removal of its instances";
         attempt.confirm();
         progress.remove(attempt::confirm);
+        // A run that owns nothing leaves its instances as a failed tick has left them, and kay's storage may keep them.
+        if (controls.failure() != null) {
+            Tickers.of(seat.system())
+                    .noteFailure("Tick " + (progress.tick() + 1) + " of the run " + seat.model().name());
+        }
         Outcome outcome = new Outcome(progress.tick(), progress.readings(), null);
         attempt.tellOthers(new End(outcome));
         controls.end(outcome, null);

@@ -67,8 +67,12 @@ final class Interruption {
                     });
                     machines.send(victim, signal);
                     machines.start(victim);
-                    // Nobody waits for a machine that has left before the first run, so the others may end without it.
-                    machines.waitForTheEndOf(machine -> machine != victim || moment != Moment.START);
+                    machines.waitForTheEndOf(machine -> machine != victim);
+                    // Nobody waits for a machine that has left between two runs, so the others may have ended without it.
+                    boolean mayHaveLeft = count > 1 && (signal == Signal.TERM || moment == Moment.START);
+                    if (!mayHaveLeft || machines.logs().contains("is missing; start it again")) {
+                        machines.waitForTheEndOf(machine -> machine == victim);
+                    }
                 });
     }
 

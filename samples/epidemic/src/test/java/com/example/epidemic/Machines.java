@@ -105,7 +105,7 @@ final class Machines implements AutoCloseable {
         List<Process> chosen =
                 IntStream.range(0, processes.length).filter(machines).mapToObj(i -> processes[i]).toList();
         waitUntil(() -> chosen.stream().noneMatch(Process::isAlive));
-        assertThat(chosen).extracting(Process::exitValue).as("the exit codes").containsOnly(0);
+        assertThat(chosen).extracting(Process::exitValue).as("the exit codes").allMatch(code -> code == 0);
     }
 
     String log(int machine) {

@@ -27,6 +27,7 @@ final class Fragments {
             Map.entry("pods.md", "Actors<?> carts"),
             Map.entry("queries.md", "Products products"),
             Map.entry("simulations.md", "Walks walks, Actors<Walker> walkers"),
+            Map.entry("spaces.md", "io.kay.runs.RunBuilder model, int x, int y"),
             Map.entry("testing.md", "ActorTestKitBuilder kit"));
     private static final String IMPORTS = """
             import static org.assertj.core.api.Assertions.*;
@@ -39,6 +40,7 @@ final class Fragments {
             import io.kay.query.Query;
             import io.kay.runs.Run;
             import io.kay.sim.*;
+            import io.kay.space.Layer;
             import io.kay.test.*;
             import java.nio.file.Path;
             import java.time.Duration;

@@ -1,4 +1,4 @@
-/** Spaces, in which the agents of a simulation find their neighbours. */
+/** Spaces, in which the agents of a simulation find their neighbours, and layers, which keep a number in each cell. */
 @NullMarked
 package io.kay.space;
 

@@ -25,6 +25,7 @@ import io.kay.SnapshotSettings;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
 import io.kay.runs.Flu.Person;
+import io.kay.space.Layer;
 
 /** The files of a run in one process. */
 @FromTier(Tier.CI)
@@ -61,6 +62,20 @@ class CheckpointsTest {
             long first = run.tick();
             run.until(tick);
             return first;
+        }
+    }
+
+    @Test
+    void aLayerGoesOnWithItsNumbers() {
+        Layer ticks = Layer.ofSums(2, 2);
+        UnaryOperator<RunBuilder> counting = builder -> saving(builder.phase(() -> ticks.put(1, 0, 1)).fills(ticks));
+        until(6, counting.apply(flu.run(system)));
+        assertThat(ticks.get(1, 0)).isZero();
+
+        try (Run run = counting.apply(flu.run(system)).start()) {
+            assertThat(ticks.get(1, 0)).isEqualTo(6);
+            run.until(11);
+            assertThat(ticks.get(1, 0)).isEqualTo(11);
         }
     }
 

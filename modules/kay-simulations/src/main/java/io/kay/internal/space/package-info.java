@@ -1,4 +1,4 @@
-/** The content of a space: the puts of each thread, their sorting by cell, and their bytes. */
+/** The content of a space or a layer: the puts of each thread, their sorting by cell, and their bytes. */
 @NullMarked
 package io.kay.internal.space;
 

@@ -18,6 +18,8 @@ import io.kay.engine.ActorSystemBuilder;
 public final class SimulationTable {
 
     private static final Scale SCALE = new Scale(1_000_000, 1, 3, 5);
+    /** The herds grow and shrink by much, so they take the hundred steps that the comparison declares. */
+    private static final Scale WHOLE_RUN = new Scale(1_000_000, 1, 3, 97);
     static final long SEED = 1;
 
     private interface Start {
@@ -37,7 +39,7 @@ public final class SimulationTable {
                                 side("objects", (agents, seed) -> new ObjectFlock(Sky.scatter(agents, seed))),
                                 side("Artemis", (agents, seed) -> new ArtemisFlock(Sky.scatter(agents, seed))),
                                 side("MASON", (agents, seed) -> new MasonFlock(Sky.scatter(agents, seed))))),
-                        new Case("wolves and sheep", SCALE,
+                        new Case("wolves and sheep", WHOLE_RUN,
                                 List.of(side("kay", (agents, seed) -> new KayHerds(agents, seed, workers(1))),
                                         side("kay, two workers",
                                                 (agents, seed) -> new KayHerds(agents, seed, workers(2))),

@@ -18,7 +18,7 @@ public record Geometry(Axis columns, Axis rows, boolean isGrid) {
     /** Times the length of a side, this is more than all rounding errors in a distance or in the border of a cell. */
     private static final double SLACK = 0x1p-46;
 
-    /** @throws IllegalArgumentException if there are no cells or too many */
+    /** Refuses a grid with no cells or too many. */
     public static Geometry ofGrid(int columns, int rows) {
         if (columns < 1 || rows < 1 || (long) columns * rows > MOST_CELLS) {
             throw new IllegalArgumentException("A grid cannot have " + columns + " by " + rows + " cells; give it 1 to "

@@ -13,7 +13,7 @@ public final class Numbers extends Shown {
     private final int[] numbers;
     private final boolean sums;
 
-    /** @param sums false to keep the greatest number */
+    /** Numbers that are all 0. Unless they are sums, each cell keeps the greatest. */
     public Numbers(int cells, boolean sums) {
         this.numbers = new int[cells];
         this.sums = sums;

@@ -2,12 +2,11 @@ package io.kay.internal.runs.state;
 
 import java.lang.foreign.MemorySegment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,8 +34,8 @@ final class Domains {
     private final Registry registry;
     private final Duration limit;
     private final Runnable watch;
-    /** Calls without a response. One that has not reached its domain is tried again until it is cancelled. */
-    private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+    /** The last calls. One that has not reached its domain is tried again until it is cancelled. */
+    private final List<CompletableFuture<?>> calls = new ArrayList<>();
     private long watchedAt = System.nanoTime();
 
     /** @param watch runs about once a second during waits, and ends them by throwing */
@@ -110,12 +109,12 @@ final class Domains {
         own.host().lifeCycle().requireBefore(LifeCycle.Phase.STOPPED);
         CompletableFuture<byte[]> result = own.host().results().of("the instances of domain " + domain, List.of());
         CompletableFuture<byte[]> call = own.call(domain, InstanceService.NAME, request.toBytes(), limit);
-        open.add(call);
-        UserCode.whenDone(call, (response, failure) -> {
-            open.remove(call);
-            UserCode.complete(result, failure == null ? UserCode.call(() -> Response.content(domain, response))
-                    : new UserCode.Outcome<>(null, whyNoResponse(domain, failure)));
-        });
+        calls.removeIf(CompletableFuture::isDone);
+        calls.add(call);
+        UserCode.whenDone(call,
+                (response, failure) -> UserCode.complete(result, failure == null
+                        ? UserCode.call(() -> Response.content(domain, response))
+                        : new UserCode.Outcome<>(null, whyNoResponse(domain, failure))));
         return result;
     }
 
@@ -138,7 +137,7 @@ final class Domains {
         try {
             return watching(result);
         } catch (RuntimeException e) {
-            open.forEach(call -> call.cancel(false));
+            calls.forEach(call -> call.cancel(false));
             throw e;
         }
     }

@@ -65,6 +65,13 @@ final class KayHerds implements Run {
             y = land.pack.wrapY(y + around / 3 - 1);
         }
 
+        void draw(Grid<Lot> lottery, int prizes) {
+            if ((seen = prizes) > 0) {
+                lot = random.nextInt();
+                lottery.put(x, y, new Lot(lot));
+            }
+        }
+
         boolean won(Grid<Lot> lottery, int prizes) { return prizes > 0 && lottery.rank(x, y, new Lot(lot)) < prizes; }
 
         Fate eat(Class<? extends Animal> kind, boolean finds, int food, int least, double fertility) {
@@ -85,19 +92,15 @@ final class KayHerds implements Run {
         public void look() { seen = land.grass.get(x, y); }
 
         public void bid(int tick) {
-            lot = -1;
-            if (seen / LOTS <= tick) {
-                land.grass.put(x, y, lot = (tick + REGROWTH) * LOTS + random.nextInt(LOTS));
+            lot = seen / LOTS <= tick ? (tick + REGROWTH) * LOTS + random.nextInt(LOTS) : -1;
+            if (lot >= 0) {
+                land.grass.put(x, y, lot);
             }
         }
 
         public Fate graze() { return eat(Sheep.class, seen == lot, FROM_GRASS, 1, SHEEP_BIRTH); }
 
-        public void meetWolves() {
-            if ((seen = land.pack.count(x, y)) > 0) {
-                land.prey.put(x, y, new Lot(lot = random.nextInt()));
-            }
-        }
+        public void meetWolves() { draw(land.prey, land.pack.count(x, y)); }
 
         public Fate flee() { return won(land.prey, seen) ? Fate.DIE : Fate.LIVE; }
     }
@@ -106,7 +109,7 @@ final class KayHerds implements Run {
     static class Wolf extends Animal {
         Wolf(Land land) { super(land); }
 
-        public void lurk() { land.pack.put(x, y, new Lot(lot = random.nextInt())); }
+        public void lurk() { draw(land.pack, 1); }
 
         public Fate hunt() { return eat(Wolf.class, won(land.pack, land.prey.count(x, y)), FROM_SHEEP, 0, WOLF_BIRTH); }
     }

@@ -32,6 +32,7 @@ import io.kay.internal.runs.SystemRuns;
 import io.kay.internal.runs.state.Population;
 import io.kay.internal.space.SharedSpace;
 import io.kay.space.Fillable;
+import io.kay.space.Layer;
 
 /**
  * Describes a {@link Run}. For one thread at a time.
@@ -58,6 +59,7 @@ public final class RunBuilder {
     private Duration limit = Duration.ofMinutes(10);
     private boolean local;
     private boolean ownsMore;
+    private boolean fillsLayer;
     private boolean populatedLast;
 
     RunBuilder(ActorSystem system) {
@@ -252,6 +254,7 @@ public final class RunBuilder {
      * @return this builder
      */
     public RunBuilder fills(Fillable... filled) {
+        fillsLayer |= Stream.of(filled).anyMatch(Layer.class::isInstance);
         if (populatedLast) {
             Model.Births last = populations.removeLast();
             populations.add(new Model.Births(last.description(), last.population(), with(last.fills(), filled)));
@@ -393,6 +396,8 @@ public final class RunBuilder {
         refuseIf(!model.owns() && (directory != null || ownsMore),
                 "has no population, so it owns no instances and cannot"
                         + " save them; create them by populate, or leave out checkpoints and owns");
+        refuseIf(!model.owns() && fillsLayer, "fills a layer but has no population, so a restart would lose the"
+                + " layer and keep the instances; create them by populate, or keep the numbers in instances");
         refuseIf(origin != null && origin.equals(directory),
                 "begins from its own directory " + origin + "; leave out from, or write the checkpoints elsewhere");
         refuseIf(local && (model.owns() || !types.isEmpty() || !spaces.isEmpty()),

@@ -34,6 +34,7 @@ import io.kay.runs.Flu.Person;
 import io.kay.runs.RunStatus.State;
 import io.kay.sim.SeededRandom;
 import io.kay.space.Grid;
+import io.kay.space.Layer;
 import io.kay.test.ActorTestKit;
 
 /** A run in one process. */
@@ -280,6 +281,7 @@ class RunTest {
         refused(Run.of(system), "has no phase");
         refused(idle().csv(folder.resolve("a.csv")), "no record");
         refused(idle().checkpoints(folder, 1), "has no population");
+        refused(idle().fills(Layer.ofSums(1, 1)), "fills a layer but has no population");
         refused(flu.run(system).from(folder).checkpoints(folder, 1), "its own directory");
         refused(flu.run(system).local(), "is local");
         assertThatIllegalStateException().isThrownBy(() -> Run.of(system).fills(flu.grid));

@@ -3,7 +3,8 @@ package io.kay.internal.space;
 import java.util.List;
 
 /**
- * What a run does with a space or a layer, in each process. For one thread at a time, and only while no step of the run is under way.
+ * What a run does with a space or a layer, in each process. For one thread at a time, and only while no step of the
+ * run is under way.
  *
  * <p>A phase that fills the space is {@link #open} in all processes, the step, {@link #seal} in all, and {@link #show} in
  * all, with the {@link #puts} of the other processes. Until then, handlers see the former content.

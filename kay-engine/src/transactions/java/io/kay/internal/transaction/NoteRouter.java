@@ -68,6 +68,11 @@ public final class NoteRouter {
         return (clock.incrementAndGet() << DOMAIN_BITS) | registry.domain();
     }
 
+    /** Whether an age comes from this domain, in this start or an earlier one. */
+    public boolean isOwnAge(long age) {
+        return (age & ((1 << DOMAIN_BITS) - 1)) == registry.domain();
+    }
+
     boolean isHere(long address) {
         return Id.domain(address) == registry.domain();
     }

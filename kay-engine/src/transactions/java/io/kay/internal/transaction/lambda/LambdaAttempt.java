@@ -79,6 +79,8 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         final Consumer<Object> check;
         final Retries retries;
         long age = LambdaProtocol.NO_AGE;
+        /** The {@linkplain Attempt#start start} of the domain that has given it that age. */
+        long startOfAge;
 
         /** Whether the next attempt that comes to its end is repeated all the same, for a test. */
         boolean forcesRepetition;
@@ -355,7 +357,7 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
     }
 
     private Attempt beginAt(long wanted) {
-        return new Attempt(coordinatorAt(wanted), 0, 0, series.age, isReadOnly());
+        return new Attempt(coordinatorAt(wanted), series.startOfAge, 0, series.age, isReadOnly());
     }
 
     @Override
@@ -490,7 +492,10 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         if (retries.needsPause(time)) {
             var _ = system.await(new CompletableFuture<>(), PAUSE);
         }
-        series.age = attempt == null ? series.age : attempt.age();
+        if (attempt != null && attempt.age() != series.age) {
+            series.age = attempt.age();
+            series.startOfAge = attempt.start();
+        }
         system.requireRunning();
         if (listener != null) {
             listener.beforeRepetition();

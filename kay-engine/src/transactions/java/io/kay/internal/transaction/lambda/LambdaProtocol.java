@@ -29,7 +29,8 @@ final class LambdaProtocol {
     /**
      * A call, or the end of the lambda.
      *
-     * @param attempt for the first call, one with the number 0 that says where and with which age to begin
+     * @param attempt for the first call, one with the number 0 that says where and with which age to begin. Its start
+     *     is that of the domain which has given the age
      * @param call null at the end
      * @param keeps whether the lambda has returned, and its changes are to count
      * @param letters what the lambda itself has sent, if it keeps

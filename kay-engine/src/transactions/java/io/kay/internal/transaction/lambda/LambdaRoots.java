@@ -68,9 +68,14 @@ public final class LambdaRoots {
         Root(Request first) {
             source = first.source();
             givesWayLate = first.givesWayLate();
-            long age = first.attempt().age() == LambdaProtocol.NO_AGE ? site.domain.router.nextAge()
-                    : first.attempt().age();
+            long age = keepsAge(first.attempt()) ? first.attempt().age() : site.domain.router.nextAge();
             transaction = coordinator.begin(this, age, first.attempt().readOnly(), first.nanosLeft(), first.patience());
+        }
+
+        /** A domain that has restarted gives out its former ages again, and two of one age wound each other without end. */
+        private boolean keepsAge(Attempt wanted) {
+            return wanted.age() != LambdaProtocol.NO_AGE
+                    && (wanted.start() == site.services.firstAsk() || !site.domain.router.isOwnAge(wanted.age()));
         }
 
         void serve(Request request, CompletableFuture<Response> next) {

@@ -47,6 +47,9 @@ module io.kay.engine {
     exports io.kay.internal.row;
     exports io.kay.internal.row.form;
 
+    // For kay's jars on the class path, which ask EngineModule for the other packages
+    exports io.kay.internal.lifecycle;
+
     // For kay's other modules
     exports io.kay.internal.commit to io.kay.cluster, io.kay.test;
     exports io.kay.internal.door to io.kay.cluster, io.kay.jdbc, io.kay.runs, io.kay.test;
@@ -59,8 +62,6 @@ module io.kay.engine {
     exports io.kay.internal.inbox to io.kay.cluster, io.kay.gateway, io.kay.test;
     exports io.kay.internal.inspect to io.kay.events, io.kay.spring.boot.autoconfigure;
     exports io.kay.internal.inspect.diagnosis to io.kay.spring.boot.autoconfigure;
-    exports io.kay.internal.lifecycle to io.kay.bookings, io.kay.cluster, io.kay.events, io.kay.imports, io.kay.jdbc,
-            io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.link to io.kay.cluster, io.kay.runs, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.link.endpoint to io.kay.cluster, io.kay.spring.boot.autoconfigure, io.kay.test;
     exports io.kay.internal.link.guest to io.kay.cluster, io.kay.gateway, io.kay.spring.boot.autoconfigure;

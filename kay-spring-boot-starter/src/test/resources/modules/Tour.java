@@ -55,8 +55,8 @@ public class Tour {
     static int cluster(int port) {
         ClusterSettings settings = ClusterSettings.of("only", List.of("only"), "127.0.0.1", port,
                 Discovery.seeds(List.of("127.0.0.1:" + (port + 1))), Path.of("raft"));
-        try (ClusteredSystem node = ClusteredSystem.join(settings, builder().actorTypes(), List.of(), Optional.empty(),
-                Duration.ofSeconds(20), (identity, _) -> builder().domain(identity).build())) {
+        try (ClusteredSystem node = ClusteredSystem.join(settings, List.of(Tally.class), Optional.empty(),
+                Duration.ofSeconds(20), (identity, _) -> builder().domain(identity).build(), "")) {
             node.start();
             return count(node.system());
         }

@@ -134,7 +134,9 @@ class OperatorTests {
 
     private void refusesWhatWouldDropTooMuch() throws Exception {
         assertThat(post("listener/mail", "{'action':'skip-all','type':'Other'}")).startsWith("400").contains("type");
-        assertThat(post("task/charge?path=listener,mail", "{'action':'skip-all'}")).startsWith("400");
+        assertThat(post("task/charge?path=listener,mail", "{'action':'skip-all'}")).as("a query cannot redirect it")
+                .startsWith("409")
+                .contains("charge");
         // What a page of another origin can send without asking first.
         HttpRequest.Builder forged = request("kayevents/listener/mail?action=skip-all");
         assertThat(send(forged.copy().POST(BodyPublishers.noBody())).statusCode()).isEqualTo(415);

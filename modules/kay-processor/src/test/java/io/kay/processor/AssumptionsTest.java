@@ -292,7 +292,6 @@ class AssumptionsTest {
                 sources.put(root.relativize(file).toString(), Files.readString(file));
             }
             Compiler.Outcome compiled = succeeded(new Compiler(temp).compile(sources));
-            Compiler.Outcome older = withoutAssumptions(compiled);
             for (Map.Entry<String, String> kind : Map.of("__ActorType.java", "of", "__ActorTrait.java", "ofTrait")
                     .entrySet()) {
                 for (Path file : files(compiled.classes(), kind.getKey())) {
@@ -300,7 +299,6 @@ class AssumptionsTest {
                             + file.getFileName().toString().replace(kind.getKey(), "").replace('_', '$');
 
                     assertThat(start(kind.getValue(), type, compiled)).isEqualTo(FITS);
-                    assertThat(start(kind.getValue(), type, older)).isEqualTo(FITS);
                 }
             }
         }

@@ -80,12 +80,14 @@ class ClusterOperatorTests {
             assertThat(all.get("unanswered")).isEmpty();
             assertThat(all.get("domains"))
                     .map(one -> text(one, "/machine") + " " + text(one, "/instances/0/id") + " "
-                            + text(one, "/instances/0/state/owner/name"))
+                            + text(one,
+                                    "/instances/0/state/owner"
+                                            + (text(one, "/machine").equals("city-1") ? "" : "/name")))
                     .containsExactlyInAnyOrder("city-0 " + cars.get(0) + " Ada", "city-1 " + cars.get(1) + " ******",
                             "city-2 " + cars.get(2) + " Ada");
             String car = KAY + "/types/Car/instances/" + cars.get(2);
             assertThat(first.json(car)).isEqualTo(third.json(car));
-            assertThat(text(second.json(car), "/state/owner/name")).isEqualTo("******");
+            assertThat(text(second.json(car), "/state/owner")).isEqualTo("******");
         });
     }
 

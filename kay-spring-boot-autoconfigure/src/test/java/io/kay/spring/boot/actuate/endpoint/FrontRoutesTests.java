@@ -92,6 +92,7 @@ class FrontRoutesTests {
                     }
                     assertThat(first.post("/actuator/kay/cluster/domains/" + moved + "/panics/1",
                             "{\"action\": \"skip-message\"}").statusCode()).isEqualTo(200);
+                    assertThat(stream.event("message").get("type").asString()).isEqualTo("the resolution of panic 1");
                     second.context().close();
                     assertThat(stream.event("end").get("end").asString()).isEqualTo("STOPPED");
                 }

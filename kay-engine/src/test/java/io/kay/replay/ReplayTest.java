@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
@@ -168,6 +169,25 @@ class ReplayTest {
         assertThat(system.panics()).extracting(Panic::message).containsExactly(new Desk.Risk(0));
         assertThat(system.resume(_ -> true, ResumeAction.RETRY_MESSAGE).join()).isOne();
         await().until(() -> Desk.notes(system, 0).equals(List.of(0L, 100L, 1L)));
+    }
+
+    /** The question is under way when the skipped risk panics once more, only to be skipped again. */
+    @ParameterizedTest
+    @EnumSource(PanicScope.class)
+    void aPanicThatTheJournalHasResolvedFailsNoLaterQuestion(PanicScope scope) {
+        builder.panicScope(scope);
+        Outside.broken = true;
+        replay("second-skipped");
+        Outside.broken = false;
+        Outside.gate = new CountDownLatch(2);
+        var resumed = system.resume(_ -> true, ResumeAction.RETRY_MESSAGE);
+        await().until(() -> Outside.gate.getCount() == 1);
+
+        var lines = system.ask(Desk.at(0), new Desk.Read());
+        Outside.gate.countDown();
+
+        assertThat(lines.join()).extracting(Desk.Line::note).containsExactly(0L, 100L, 1L);
+        assertThat(resumed.join()).isOne();
     }
 
     /** With one worker, the first panic of the replay pauses the other partition before its call. */

@@ -144,7 +144,7 @@ public final class Panics {
         List<Panic> now = new ArrayList<>();
         boolean system = false;
         for (PanicCase open : cases.values()) {
-            if (!open.isTaken() && !ReplayedPanic.isOverdue(open.panic().cause())) {
+            if (isOpen(open.panic())) {
                 now.add(open.panic());
             }
             system |= open.panic().scope() == PanicScope.SYSTEM;
@@ -201,8 +201,13 @@ public final class Panics {
         refresh();
     }
 
-    /** Whether a panic is still a reason to refuse something: its resolution has not begun. */
-    public synchronized boolean isOpen(Panic panic) {
+    /** Whether a panic is still a reason to refuse something: nobody has decided how it is resolved. */
+    public boolean isOpen(Panic panic) {
+        return awaitsResolution(panic) && !ReplayedPanic.isOverdue(panic.cause());
+    }
+
+    /** Whether the resolution of a panic has not begun. */
+    public synchronized boolean awaitsResolution(Panic panic) {
         PanicCase open = cases.get(panic.number());
         return open != null && !open.isTaken();
     }

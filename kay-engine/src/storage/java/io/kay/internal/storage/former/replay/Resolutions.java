@@ -267,13 +267,16 @@ final class Resolutions {
             int row = store.find(id);
             long position = countCall();
             List<Failure> meant = new ArrayList<>(0); // all are looked at, as each counts the calls that are like it
+            boolean retry = retried.remove(id);
             for (Failure failure : candidates(call, turn.cause().isRestored())) {
-                if (mayBe(failure.call(), call) && !isBefore(failure, call, id, message, position)
+                // A retry has the cause of the last message, which may be one that waits behind it.
+                if (!(retry && deferred.containsKey(failure)) && mayBe(failure.call(), call)
+                        && !isBefore(failure, call, id, message, position)
                         && isRecognised(failure, call, row, message)) {
                     meant.add(failure);
                 }
             }
-            if (!deferred.isEmpty() && !retried.remove(id) && message != null) {
+            if (!deferred.isEmpty() && !retry && message != null) {
                 findDeferred(call, row, message, meant);
             }
             for (Failure failure : meant) {
@@ -404,7 +407,7 @@ final class Resolutions {
         private boolean isMeant(PanicCase open, Failure recorded) {
             Failure failure =
                     open.isRestored() && open.mailbox() == partition.mailbox() ? restored(open) : failures.get(open);
-            if (failure == null || !panics.isOpen(open.panic())) {
+            if (failure == null || !panics.awaitsResolution(open.panic())) {
                 return false;
             }
             return open.evidence().cause() instanceof ReplayedPanic ? failure.equals(recorded)

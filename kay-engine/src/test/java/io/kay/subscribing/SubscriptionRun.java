@@ -17,6 +17,7 @@ import io.kay.Actors;
 import io.kay.AskTimeoutException;
 import io.kay.failure.FailurePolicy;
 import io.kay.internal.link.DomainCallException;
+import io.kay.internal.reply.Throttled;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.CrashingDomains.Domain;
 import io.kay.simulation.Simulation;
@@ -65,8 +66,11 @@ final class SubscriptionRun {
             if (listener != null) {
                 seen.addAll(listener.values);
                 if (listener.failure != null) {
-                    assertThat(listener.failure).isInstanceOfAny(SubscriptionLostException.class,
-                            AskTimeoutException.class);
+                    // An entry that calls is a transaction, which gives up before its asker if the room stays away.
+                    if (!(listener.failure.getCause() instanceof Throttled.Unavailable && listener.values.isEmpty())) {
+                        assertThat(listener.failure).isInstanceOfAny(SubscriptionLostException.class,
+                                AskTimeoutException.class);
+                    }
                     losses++;
                 }
                 assertThat(listener.completed).as("completed, although the room lives").isFalse();

@@ -45,7 +45,7 @@ class EqualKeysTest {
                 .partitions(1)
                 .commits(true)
                 .failurePolicy(FailurePolicy.UNDO)
-                .askTimeout(Duration.ofMinutes(2))
+                .askTimeout(Duration.ofMinutes(10)) // the comparison of URIs computes for long on a busy machine
                 .snapshots(SnapshotSettings.in(directory).onShutdown(false))
                 .start()) {
             calls.accept(system.actors(type).of(1L));

@@ -35,6 +35,9 @@ public final class InstanceStore implements Rows {
     /** Returned instead of a row when an id is not alive. */
     public static final int NONE = -1;
 
+    /** So many slots are prefetched at once. A processor waits for about that many cache lines at a time. */
+    public static final int SLOTS_AHEAD = 16;
+
     private static final int CACHE_LINE = 64;
     private static final VarHandle WRITES;
 
@@ -404,6 +407,14 @@ public final class InstanceStore implements Rows {
         return Id.version(id) > lastVersion;
     }
 
+    /**
+     * Brings the slot of an id into the processor's caches. Used slots are given out again in no order, so each birth and
+     * death would otherwise wait for the memory. It only pays in a short loop over several ids.
+     */
+    public void prefetchSlot(long id) {
+        prefetched += slots.get(localSlot(id));
+    }
+
     /** Exclusive upper bound of the slots of this partition that may be alive. */
     public int slotLimit() {
         return slots.size();
@@ -451,6 +462,11 @@ public final class InstanceStore implements Rows {
     public void remove(int row) {
         if (beforeRemoval != null) {
             beforeRemoval.accept(row);
+        }
+        if (deaths % SLOTS_AHEAD == 0) { // the last rows will fill the gaps of the next deaths
+            for (int last = Math.max(0, count - SLOTS_AHEAD); last < count; last++) {
+                prefetchSlot(id(last));
+            }
         }
         long id = id(row);
         takeOut(row, true, Id.version(id));

@@ -47,6 +47,7 @@ final class Births {
     private final Panics panics;
     private final Requests requests;
     private final FirstUse firstUse;
+    private int begun;
 
     Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder,
             Passes passes, FirstUse firstUse, PartitionServices services) {
@@ -66,6 +67,9 @@ final class Births {
 
     /** Creates the recipient of the message at an offset. */
     void spawn(Block block, int offset) {
+        if (begun++ % InstanceStore.SLOTS_AHEAD == 0) {
+            prefetchSlots(block, offset);
+        }
         long id = Envelope.recipient(block, offset);
         long head = Envelope.head(block, offset);
         byte kind = Envelope.kind(head);
@@ -113,6 +117,19 @@ final class Births {
         }
         if (Envelope.isAwaitedSpawn(kind)) {
             answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset), id);
+        }
+    }
+
+    /** For the births that follow each other from an offset on. */
+    private void prefetchSlots(Block block, int offset) {
+        int at = offset;
+        for (int i = 0; i < InstanceStore.SLOTS_AHEAD && at < block.end(); i++) {
+            long head = Envelope.head(block, at);
+            if (!Envelope.isSpawn(Envelope.kind(head))) {
+                return;
+            }
+            store.prefetchSlot(Envelope.recipient(block, at));
+            at += Envelope.length(head);
         }
     }
 

@@ -231,7 +231,8 @@ public final class BroadcastPass {
         InstanceStore store = turn.store();
         CallBudget budget = passes.budget(handler);
         int row = next;
-        long clock = 0; // when the previous calls ended; 0 if anything was done since
+        long clock = 0; // when the calls began that are not measured yet; 0 if anything else was done since
+        int unmeasured = 0; // each death ends a loop, so one measurement may span several
         while (row < store.count()) {
             if (standIfWanted(row)) {
                 clock = 0;
@@ -256,17 +257,15 @@ public final class BroadcastPass {
             int most = shared == null || isRequest() ? 1 : Math.min(budget.calls(), store.contiguous(row));
             int looped = withoutTransaction(row, besideRetries(row, Math.min(most, Math.min(standing - row, alone))));
             int count = Math.max(1, looped);
-            boolean measured = budget.isMeasured(count);
-            long begin = measured && clock == 0 ? passes.time().nanoTime() : clock;
+            if (clock == 0) {
+                clock = budget.isMeasured(count) ? passes.time().nanoTime() : 0;
+                unmeasured = 0;
+            }
             int handled;
             next = row;
             try {
                 count = touch(row, count);
                 handled = looped > 0 ? loop(row, count) : call(row, 1, true);
-                clock = measured ? passes.time().nanoTime() : 0;
-                if (measured) {
-                    budget.took(Math.max(1, handled), clock - begin);
-                }
             } catch (Throwable caught) { // any of them: JVM errors are panics too
                 clock = 0;
                 int failed = count == 1 ? row
@@ -281,11 +280,18 @@ public final class BroadcastPass {
                 }
                 continue;
             }
+            unmeasured += Math.min(count, handled + 1);
+            long now = clock != 0 && budget.isMeasured(unmeasured) ? passes.time().nanoTime() : 0;
+            if (now != 0) {
+                budget.took(unmeasured, now - clock);
+                clock = now;
+                unmeasured = 0;
+            }
             row += handled;
             if (handled < count) {
                 store.remove(row);
             }
-            if (givesWay(row, clock)) { // also after the last row, as many short passes may follow each other
+            if (givesWay(row, now)) { // also after the last row, as many short passes may follow each other
                 return false;
             }
         }

@@ -7,16 +7,17 @@ import java.util.ConcurrentModificationException;
 import java.util.List;
 
 /**
- * The entries that a space shows, sorted by cell and then by their words. An empty cell costs two bits, so the index of
- * a large, sparse grid stays in the processor's cache.
+ * The entries that a space shows, sorted by cell and then by their words. One bit tells that a cell is empty, so most
+ * lookups in a large, sparse grid stay in the processor's cache.
  *
  * <pre>
- * blocks   for each 32 cells: | the slot of the first occupied one | one bit for each that is occupied |
- * starts   for each slot: the first entry of its cell
- * words    the entries
+ * occupied     for each block of 32 cells: one bit for each cell that has entries
+ * firstSlots   for each block: the slot of its first occupied cell
+ * starts       for each slot: the first entry of its cell
+ * words        the entries
  * </pre>
  *
- * <p>Each band of cells has its own part of all three arrays, with one more slot for its end. So threads sort the bands
+ * <p>Each band of cells has its own part of all four arrays, with one more slot for its end. So threads sort the bands
  * independently. Any thread may read, and {@link #requireUnchanged} tells it if a sort has interfered.
  */
 public final class Cells extends Shown {
@@ -32,7 +33,8 @@ public final class Cells extends Shown {
     /** The first entry of each band, and the number of all entries. */
     private final int[] firsts;
     /** They include the cell after the last. */
-    private final long[] blocks;
+    private final int[] occupied;
+    private final int[] firstSlots;
     private int[] starts = {0};
     private long[] words = {};
     /** Odd during a change. Fences order it with the arrays, as in a sequence lock. */
@@ -45,7 +47,8 @@ public final class Cells extends Shown {
         int cells = geometry.cells();
         bandShift = Puts.bandShift(cells);
         firsts = new int[(cells >>> bandShift) + 2];
-        blocks = new long[(cells >>> BLOCK_SHIFT) + 1];
+        occupied = new int[(cells >>> BLOCK_SHIFT) + 1];
+        firstSlots = new int[occupied.length];
     }
 
     /** Begins a read. */
@@ -86,8 +89,7 @@ public final class Cells extends Shown {
 
     /** The first entry of a cell, and the one after its last; both are 0 if it is empty. */
     public long entries(int cell) {
-        long block = blocks[cell >>> BLOCK_SHIFT];
-        if ((Pair.second(block) & (1 << cell)) == 0) {
+        if ((occupied[cell >>> BLOCK_SHIFT] & (1 << cell)) == 0) {
             return 0;
         }
         int slot = slot(cell);
@@ -102,8 +104,8 @@ public final class Cells extends Shown {
 
     /** For an empty cell, this is the next slot. */
     private int slot(int cell) {
-        long block = blocks[cell >>> BLOCK_SHIFT];
-        return Pair.first(block) + Integer.bitCount(Pair.second(block) & ~(-1 << cell));
+        int block = cell >>> BLOCK_SHIFT;
+        return firstSlots[block] + Integer.bitCount(occupied[block] & ~(-1 << cell));
     }
 
     /** The puts replace the content. */
@@ -125,7 +127,8 @@ public final class Cells extends Shown {
     void clear() {
         beginChange();
         Arrays.fill(firsts, 0);
-        Arrays.fill(blocks, 0);
+        Arrays.fill(occupied, 0);
+        Arrays.fill(firstSlots, 0);
         starts = new int[1];
         words = new long[0];
         endChange();
@@ -167,8 +170,8 @@ public final class Cells extends Shown {
     /** A counting sort by cell, and then a sort of each cell. */
     private void sort(int band, List<long[]> pages) {
         int firstBlock = band << (bandShift - BLOCK_SHIFT);
-        int endBlock = Math.min(blocks.length, (band + 1) << (bandShift - BLOCK_SHIFT));
-        Arrays.fill(blocks, firstBlock, endBlock, 0);
+        int endBlock = Math.min(occupied.length, (band + 1) << (bandShift - BLOCK_SHIFT));
+        Arrays.fill(occupied, firstBlock, endBlock, 0);
         pages.forEach(this::markCells);
         int firstSlot = firsts[band] + band;
         int endSlot = numberCells(firstBlock, endBlock, firstSlot);
@@ -186,7 +189,7 @@ public final class Cells extends Shown {
     private void markCells(long[] page) {
         for (int at = Puts.FIRST, end = Puts.end(page); at < end; at += stride) {
             int cell = geometry.cell(page, at);
-            blocks[cell >>> BLOCK_SHIFT] |= Integer.toUnsignedLong(1 << cell);
+            occupied[cell >>> BLOCK_SHIFT] |= 1 << cell;
         }
     }
 
@@ -194,9 +197,8 @@ public final class Cells extends Shown {
     private int numberCells(int firstBlock, int endBlock, int firstSlot) {
         int slot = firstSlot;
         for (int block = firstBlock; block < endBlock; block++) {
-            int occupied = Pair.second(blocks[block]);
-            blocks[block] = Pair.of(slot, occupied);
-            slot += Integer.bitCount(occupied);
+            firstSlots[block] = slot;
+            slot += Integer.bitCount(occupied[block]);
         }
         return slot;
     }

@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 /** Real time and a platform thread, which runs while the application occupies all virtual threads and pools. */
 public final class ThreadLoop implements EventLoop, AutoCloseable {
 
+    private static final int CLOSE_SECONDS = 5;
+
     private final long origin = System.nanoTime();
     private final ScheduledThreadPoolExecutor executor;
 
@@ -32,9 +34,14 @@ public final class ThreadLoop implements EventLoop, AutoCloseable {
         ScheduledFuture<?> _ = executor.schedule(task, delay, TimeUnit.MILLISECONDS);
     }
 
-    /** Lets the thread end after the tasks that are due. */
+    /** Waits for the tasks that are due, since the caller closes the log that they write to. A stuck one is left behind. */
     @Override
     public void close() {
         executor.shutdown();
+        try {
+            var _ = executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

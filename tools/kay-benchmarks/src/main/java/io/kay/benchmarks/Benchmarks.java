@@ -56,7 +56,7 @@ public final class Benchmarks {
                 BrowserTable.asks(), CommitTable.table(),
                 CompileTable.table(), FarAskTable.table(), HandlerTable.table(), LineTable.table(), LinkTable.table(),
                 MemoryTable.table(), RolloutTable.table(), SavinaTable.table(), ScaleTable.table(),
-                SendTable.table(), SimulationTable.table(), TakeoverTable.table(), TransferTable.table());
+                SendTable.table(), TakeoverTable.table(), TransferTable.table());
     }
 
     /** All tables by their names. Those that are not forked need long to warm up, so their sides keep their processes. */
@@ -67,6 +67,7 @@ public final class Benchmarks {
                 "pods", PodTable::measure, "subscriptions", SubscriptionTable::measure,
                 "transactions", TransactionTable::measure));
         all.put("ordinary", OrdinaryTable::measure);
+        all.put("simulations", SimulationTable::measure);
         all.put("sums", SumTable::measure);
         all.put("viewers", ViewerTable::measure);
         for (Table table : forked()) {

@@ -93,25 +93,23 @@ final class KayHerds implements Run {
 
         public void bid(int tick) {
             lot = seen / LOTS <= tick ? (tick + REGROWTH) * LOTS + random.nextInt(LOTS) : -1;
-            if (lot >= 0) {
-                land.grass.put(x, y, lot);
-            }
+            land.grass.put(x, y, lot); // a layer of maxima ignores -1
         }
 
         public Fate graze() { return eat(Sheep.class, seen == lot, FROM_GRASS, 1, SHEEP_BIRTH); }
 
-        public void meetWolves() { draw(land.prey, land.pack.count(x, y)); }
+        public void meetWolves() { draw(land.prey, 1); }
 
-        public Fate flee() { return won(land.prey, seen) ? Fate.DIE : Fate.LIVE; }
+        public Fate flee() { return won(land.prey, land.pack.count(x, y)) ? Fate.DIE : Fate.LIVE; }
     }
 
     @ActorType
     static class Wolf extends Animal {
         Wolf(Land land) { super(land); }
 
-        public void lurk() { draw(land.pack, 1); }
+        public void lurk() { draw(land.pack, land.prey.count(x, y)); }
 
-        public Fate hunt() { return eat(Wolf.class, won(land.pack, land.prey.count(x, y)), FROM_SHEEP, 0, WOLF_BIRTH); }
+        public Fate hunt() { return eat(Wolf.class, won(land.pack, seen), FROM_SHEEP, 0, WOLF_BIRTH); }
     }
 
     private final Meadow meadow;
@@ -127,16 +125,16 @@ final class KayHerds implements Run {
         meadow.populate(count, random, (at, fat) -> flock.add(new Start(random.nextLong(), at % side, at / side, fat)),
                 (at, fat) -> pack.add(new Start(random.nextLong(), at % side, at / side, fat)));
         land = new Land(Layer.ofMaxima(side, side), Grid.of(Lot.class, side, side), Grid.of(Lot.class, side, side));
-        system = start.apply(Kay.builder(Map.of(Sheep.class, land, Wolf.class, land)));
+        system = start.apply(Kay.builder(Map.of(Sheep.class, land, Wolf.class, land)).partitions(16));
         Actors<Sheep> sheep = system.actors(Sheep.class);
         Actors<Wolf> wolves = system.actors(Wolf.class);
         var model = io.kay.runs.Run.of(system).populate(sheep, flock::stream, (it, row, _) -> it.born(row));
         model.populate(wolves, pack::stream, (it, row, _) -> it.born(row));
         model.phase(() -> meadow.sow((x, y, grownAt) -> land.grass.put(x, y, grownAt * LOTS))).when(tick -> tick == 1);
-        model.fills(land.grass).phase(wolves, Wolf::walk).phase(wolves, Wolf::lurk).fills(land.pack);
-        model.phase(sheep, Sheep::walk).phase(sheep, Sheep::look).phase(sheep, it -> it.bid((int) run.tick()));
-        model.fills(land.grass).phase(sheep, Sheep::look).phase(sheep, Sheep::graze).phase(sheep, Sheep::meetWolves);
-        run = model.fills(land.prey).phase(wolves, Wolf::hunt).phase(sheep, Sheep::flee).start();
+        model.fills(land.grass).phase(wolves, Wolf::walk).phase(sheep, Sheep::walk).phase(sheep, Sheep::look);
+        model.phase(sheep, it -> it.bid((int) run.tick())).fills(land.grass).phase(sheep, Sheep::look);
+        model.phase(sheep, Sheep::graze).phase(sheep, Sheep::meetWolves).fills(land.prey).phase(wolves, Wolf::lurk);
+        run = model.fills(land.pack).phase(wolves, Wolf::hunt).phase(sheep, Sheep::flee).start();
     }
 
     @Override

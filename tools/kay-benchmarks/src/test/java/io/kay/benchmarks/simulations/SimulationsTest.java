@@ -1,15 +1,19 @@
 package io.kay.benchmarks.simulations;
 
-import static io.kay.benchmarks.simulations.SimulationTable.workers;
+import static io.kay.benchmarks.simulations.Competitor.workers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
 
+import io.kay.benchmarks.simulations.Competitor.Kind;
 import io.kay.benchmarks.simulations.Sky.Flight;
 import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Tier;
@@ -78,5 +82,16 @@ class SimulationsTest {
         assertThat(sample(seed -> new ObjectHerds(ANIMALS * 5 / 4, seed)).differences(declared))
                 .as("differences of a larger herd")
                 .isNotEmpty();
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD) // no interrupt ends a read of a pipe
+    void theTableMeasuresEachSideOfBothModels() throws Exception {
+        String section = SimulationTable.measure(List.of("--count=256", "--warmups=1", "--repeats=1"));
+
+        for (String model : List.of("flocking", "wolves and sheep")) {
+            assertThat(Kind.values()).allSatisfy(
+                    side -> assertThat(section).containsPattern("\\| " + model + " \\| " + side.title + " \\| \\d"));
+        }
     }
 }

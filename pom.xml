@@ -68,8 +68,10 @@
         <skipTests>false</skipTests>
         <!-- Many tests wait for processes and disks. -->
         <forkCount>2</forkCount>
-        <!-- The tiers of CONTRIBUTING.md: the profiles ci and soak change these. -->
-        <test.tier>quick</test.tier>
+        <!-- Tests with the mark @Slow run only if they are named, or by .ci/run. -->
+        <excludedGroups>slow</excludedGroups>
+        <!-- How much a test tries; see Effort in kay-fixtures. -->
+        <test.counts>quick</test.counts>
         <!-- Names no class that passes. Logs go to files, and FailureLog of kay-fixtures shows that of a test that fails. -->
         <test.totals-only>true</test.totals-only>
         <!-- Only against a test that hangs. -->
@@ -390,7 +392,7 @@
                             <disable>${test.totals-only}</disable>
                         </statelessTestsetInfoReporter>
                         <systemPropertyVariables>
-                            <test.tier>${test.tier}</test.tier>
+                            <test.counts>${test.counts}</test.counts>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>
@@ -416,7 +418,7 @@
                             <disable>${test.totals-only}</disable>
                         </statelessTestsetInfoReporter>
                         <systemPropertyVariables>
-                            <test.tier>${test.tier}</test.tier>
+                            <test.counts>${test.counts}</test.counts>
                         </systemPropertyVariables>
                     </configuration>
                 </plugin>
@@ -553,17 +555,30 @@
                 </property>
             </activation>
             <properties>
-                <test.tier>ci</test.tier>
+                <test.counts>ci</test.counts>
                 <test.totals-only>false</test.totals-only>
             </properties>
         </profile>
         <profile>
-            <!-- After ci, whose values it replaces. -->
-            <id>soak</id>
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
             <properties>
-                <test.tier>soak</test.tier>
-                <test.totals-only>false</test.totals-only>
-                <test.timeout>60 m</test.timeout>
+                <excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
+            <id>named-integration-tests</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
             </properties>
         </profile>
         <profile>

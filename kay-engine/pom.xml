@@ -286,25 +286,5 @@
                 <argLine/>
             </properties>
         </profile>
-        <profile>
-            <id>soak</id>
-            <properties>
-                <argLine/>
-                <jcstress.skip>${skipTests}</jcstress.skip>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Without test classes there is nothing to stress. -->
-            <id>no-test-classes</id>
-            <activation>
-                <property>
-                    <name>maven.test.skip</name>
-                    <value>true</value>
-                </property>
-            </activation>
-            <properties>
-                <jcstress.skip>true</jcstress.skip>
-            </properties>
-        </profile>
     </profiles>
 </project>

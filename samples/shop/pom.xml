@@ -23,6 +23,8 @@
         <maven.install.skip>true</maven.install.skip>
         <!-- Only for the tests, which end before the JIT's second tier has paid for itself. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
+        <!-- Slow tests run only if -Dtest names them, or with -DexcludedGroups=none. -->
+        <excludedGroups>slow</excludedGroups>
     </properties>
 
     <dependencyManagement>
@@ -194,24 +196,25 @@
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-maven-plugin</artifactId>
             </plugin>
+            <plugin>
+                <!-- KubernetesIT needs the packaged jar. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-failsafe-plugin</artifactId>
+            </plugin>
         </plugins>
     </build>
 
     <profiles>
         <profile>
-            <id>soak</id>
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
             <properties>
-                <argLine>-Dtest.tier=soak -Dtest.share=all</argLine>
+                <excludedGroups/>
             </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <!-- KubernetesIT needs the packaged jar. -->
-                        <groupId>org.apache.maven.plugins</groupId>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                    </plugin>
-                </plugins>
-            </build>
         </profile>
     </profiles>
 </project>

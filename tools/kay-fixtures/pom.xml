@@ -12,7 +12,7 @@
 
     <artifactId>kay-fixtures</artifactId>
     <name>kay-fixtures</name>
-    <description>What the tests of all modules share: tiers, seeds, ports and pods.</description>
+    <description>What the tests of all modules share: marks, seeds, ports and pods.</description>
 
     <properties>
         <java.module.name>io.kay.fixtures</java.module.name>

@@ -24,15 +24,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
 import io.kay.fixtures.Checkout;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * What the division into packages is for. The table in {@code docs/design.md} names them all, each below those that it
  * uses, so there is no cycle. The other rules say what a package must not know, and why. That the core knows no other
  * floor is held by the compiler.
  */
-@FromTier(Tier.CI)
+@Slow
 class ArchitectureTest {
 
     private static final Path DESIGN = Path.of("../docs/design.md");

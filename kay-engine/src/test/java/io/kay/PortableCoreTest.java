@@ -30,15 +30,14 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Actors and generated code are to run where there is no JVM. So everything that they reach uses only those members of
  * the JDK that {@code portable-core.txt} lists, and no library. A class is reached as a whole, whatever is called of it.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class PortableCoreTest {
 
     /** The types of these packages are in the core, unless only code outside handlers uses them. */

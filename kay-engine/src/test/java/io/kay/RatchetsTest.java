@@ -13,11 +13,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Cycles of imports may only shrink. A commit that lowers a figure lowers it in {@code ratchets.properties} too. */
-@FromTier(Tier.CI)
+@Slow
 class RatchetsTest {
 
     private static final Path ROOT = Path.of("..");

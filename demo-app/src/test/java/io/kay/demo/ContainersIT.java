@@ -15,12 +15,11 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.lifecycle.Startables;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** One city on three machines, each a container. One at a time fails, in any order, and comes back with its domain. */
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.SOAK)
+@Slow
 class ContainersIT {
 
     private static final List<String> NAMES = List.of("city-1", "city-2", "city-3");

@@ -28,13 +28,12 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import io.kay.ActorSystem;
 import io.kay.ResumeAction;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 
 /** The page in a browser. */
 @CityTest
-@FromTier(Tier.SOAK)
+@Slow
 class DemoPageIT {
 
     /** How many pixels of the traffic are drawn, and a number that changes when any of them does. */

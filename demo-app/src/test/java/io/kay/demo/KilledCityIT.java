@@ -13,13 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.demo.Client.Answer;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The city as a process that ends and is started again. {@code -Dcity.cars=1000000} does it with a large one. */
-@FromTier(Tier.SOAK)
-@Guards("storage")
+@Slow
 class KilledCityIT {
 
     private static final int CARS = Integer.getInteger("city.cars", 5000);

@@ -20,14 +20,11 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.support.ui.WebDriverWait;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Pages as actors: the city sends them its cars, and they see each other. */
 @CityTest
-@FromTier(Tier.CI)
-@Guards({"kay-browser", "kay-gateway"})
+@Slow
 class LivePageIT {
 
     /** A number that changes when a car moves. */
@@ -95,7 +92,6 @@ class LivePageIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aTabInTheBackgroundWatchesNothingAndIsLiveAgainWhenItIsShown() {
         Chromium.open(browser, page);
         wait.until(_ -> !watchers().isEmpty());
@@ -118,7 +114,6 @@ class LivePageIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void withoutWebSocketsThePageRequestsTheCars() {
         Chromium.beforeEachPage(browser,
                 "WebSocket = class { constructor() { throw new Error('This network has no WebSockets'); } }");
@@ -131,7 +126,6 @@ class LivePageIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void visitorsSeeEachOthersCursors() {
         Chromium.open(browser, page);
         wait.until(_ -> text("#visitors").startsWith("You are "));

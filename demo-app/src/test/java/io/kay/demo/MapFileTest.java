@@ -19,11 +19,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 import io.kay.demo.map.CityMap;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
+@Slow
 class MapFileTest {
 
     @TempDir private Path folder;

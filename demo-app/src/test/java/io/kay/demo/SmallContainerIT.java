@@ -20,13 +20,12 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.demo.Client.Answer;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The city in the container that people deploy to: one CPU, 512 MB, a read-only root, a user of its own, a volume. */
 @Testcontainers(disabledWithoutDocker = true)
 @EnabledOnOs(OS.LINUX) // elsewhere a volume has no owner by number
-@FromTier(Tier.SOAK)
+@Slow
 class SmallContainerIT {
 
     private static final String OWNER = "unix:uid";

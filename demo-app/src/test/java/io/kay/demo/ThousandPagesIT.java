@@ -9,16 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 
-/** A thousand pages at a time, of which one in five never reads. Below the soak tier there are fewer. */
-@FromTier(Tier.SOAK)
-@Guards({"kay-browser", "kay-gateway"})
+/** A hundred pages at a time, or a thousand with {@code -Dtest.effort=10}. One in five never reads. */
+@Slow
 class ThousandPagesIT {
 
-    private static final int PAGES = Tier.count(100, 100, 1000);
+    private static final int PAGES = Effort.count(100, 100);
     /** These come first, as a server opens some things once, such as files of classes. */
     private static final int FIRST_PAGES = 10;
     /** The pages watch tiles of this size: 256 cover the city. */

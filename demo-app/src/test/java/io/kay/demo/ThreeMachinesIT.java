@@ -29,11 +29,10 @@ import org.openqa.selenium.chrome.ChromeDriver;
 
 import io.kay.demo.Client.Answer;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** One city on three machines, each a process of its own. The tests share them, and leave all three driving. */
-@FromTier(Tier.SOAK)
+@Slow
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeMachinesIT {
 

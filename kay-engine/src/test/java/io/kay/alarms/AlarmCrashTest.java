@@ -20,13 +20,12 @@ import io.kay.SnapshotSettings;
 import io.kay.alarms.Sleeper.Call;
 import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A real process ends after the handler of an alarm, with commits, or exits in it, with snapshots alone. */
 @Timeout(120)
-@FromTier(Tier.CI)
+@Slow
 class AlarmCrashTest {
     @TempDir private Path directory;
     private final List<String> replayed = new CopyOnWriteArrayList<>();

@@ -20,16 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Runs seeds of {@link AlarmRun}. A seed always takes the same steps. */
-@FromTier(Tier.CI)
-@Guards({"main", "storage"})
+@Slow
 class AlarmRunsTest {
-    private static final Seeds SEEDS = Seeds.of(AlarmRunsTest.class, 30, 30, 3_000);
+    private static final Seeds SEEDS = Seeds.of(AlarmRunsTest.class, 30, 30);
 
     @TempDir private Path directory;
 
@@ -39,7 +36,6 @@ class AlarmRunsTest {
     }
 
     /** Without these calls, the index misses a moved row or a resumed instance, or a snapshot sees a later firing. */
-    @FromTier(Tier.SOAK)
     @ParameterizedTest
     @CsvSource({"io.kay.internal.memory.InstanceStore, include", "io.kay.internal.turn.run.PanicResolution, include",
             "io.kay.internal.turn.run.AlarmPass, touch"})

@@ -47,8 +47,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
@@ -232,7 +231,7 @@ class AlarmTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aLargeStoreAnswersBeforeItsAlarmsAreIndexedAndACutWithinTheTickLosesNone() {
         Id<InRows> id = spawnDueIn(5);
         Stream.generate(InRows.Born::new).limit(39_999).forEach(kay::spawn);

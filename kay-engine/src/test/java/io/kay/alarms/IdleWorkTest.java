@@ -48,16 +48,15 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** Instances whose idle time is over while they wait for something, or owe an answer. */
-@FromTier(Tier.CI)
+@Slow
 class IdleWorkTest {
 
     /** Each takes five minutes, and the last two never end. */

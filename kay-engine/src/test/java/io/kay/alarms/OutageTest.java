@@ -37,9 +37,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.simulation.ClockProbe;
@@ -47,7 +46,7 @@ import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 
 /** Time in which calls are refused is not idle time. The systems take their simulated clock for a real one. */
-@FromTier(Tier.CI)
+@Slow
 class OutageTest {
 
     enum Stored {

@@ -27,13 +27,12 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.TypeView;
 import io.kay.simulation.Simulation;
 
 /** Expiry takes many short turns, between which the worker serves its other partitions. */
-@FromTier(Tier.CI)
+@Slow
 class ShortTurnsTest {
 
     private static final int TILLS = 12;

@@ -36,16 +36,15 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 
 /** What a wall clock that is wrong for a while leaves behind. */
-@FromTier(Tier.CI)
+@Slow
 class WrongClockTest {
 
     private static final Duration YEAR = ofDays(365);

@@ -21,19 +21,19 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** Real processes are killed under load, and the next one goes on in the same directory. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KilledWalletsTest {
 
-    private static final int KILLS = Tier.count(5, 5, 300);
+    private static final int KILLS = Effort.count(5, 5);
 
     @TempDir private Path directory;
     private final List<Fact> facts = new ArrayList<>();

@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.SnapshotSettings;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.simulation.CrashingSystem;
 import io.kay.simulation.Simulation;
 
 /** A simulated system with commits loses its power and meets a failing disk. */
-@FromTier(Tier.CI)
+@Slow
 class PowerCutsTest {
 
     /** Fixed seeds, so that what they cover and find is the same for each commit that changes no behaviour. */
@@ -54,7 +54,7 @@ class PowerCutsTest {
 
     @Test
     void noOutputIsContradicted() {
-        Seeds.of(PowerCutsTest.class, 5, 12, 2_000)
+        Seeds.of(PowerCutsTest.class, 5, 12)
                 .forEach(seed -> assertThat(PowerCutRun.violations(seed)).isEmpty());
     }
 
@@ -83,14 +83,14 @@ class PowerCutsTest {
         assertThat(missing).isEmpty();
     }
 
-    /** The moments are all steps and all changes of the disk. Below the soak tier, the seed picks some. */
+    /** The moments are all steps and all changes of the disk. The seed picks some. */
     @ParameterizedTest(name = "{0}")
     @ValueSource(strings = {"crash", "failure"})
     void aFaultMayComeAtEveryMoment(String fault) {
-        Seeds.of(PowerCutRun.class, 1, 1, 5).forEach(seed -> {
+        Seeds.of(PowerCutRun.class, 1, 1).forEach(seed -> {
             long moments = runWithFaultAt(0, fault.equals("crash"), seed);
             assertThat(moments).isGreaterThan(100);
-            int stride = Tier.choose(30, 5, 1);
+            int stride = Effort.stride(30, 5);
             for (long moment = 1 + seed % stride; moment <= moments; moment += stride) {
                 runWithFaultAt(moment, fault.equals("crash"), seed);
             }

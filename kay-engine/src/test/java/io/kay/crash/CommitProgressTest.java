@@ -29,14 +29,13 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 
 /** Commits on real threads, beside what could hold them up. */
-@FromTier(Tier.CI)
+@Slow
 class CommitProgressTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);

@@ -30,16 +30,15 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Copies;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.simulation.Simulation;
 
 /** A directory with commits through starts, stops, switches and failures. A copy between two steps stands for a kill. */
-@FromTier(Tier.CI)
+@Slow
 class CommittedDirectoryTest {
 
     @TempDir Path root;

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
 
 /**
  * Kills a process under load again and again, and each time looks at what the next one has.
@@ -26,7 +26,7 @@ import io.kay.fixtures.Tier;
  */
 class CrashTest {
 
-    private static final int ROUNDS = Tier.count(2, 3, 10);
+    private static final int ROUNDS = Effort.count(2, 3);
     private static final long SEED = Seeds.first();
     /** Then it begins anew in an empty directory, as what must be compared grows. */
     private static final int ROUNDS_OF_A_LIFE = 10;

@@ -20,13 +20,12 @@ import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Copies;
 
 /** Which ids a system gives out that is started on a copy of the directory of a running one, as after a kill. */
-@FromTier(Tier.CI)
+@Slow
 class CrashedIdsTest {
 
     private static final int MANY = 1000;

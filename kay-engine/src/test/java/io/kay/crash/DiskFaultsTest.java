@@ -22,10 +22,10 @@ import io.kay.SnapshotSettings;
 import io.kay.commits.CommitException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Copies;
 import io.kay.internal.storage.file.FaultyDisk;
 
@@ -33,9 +33,9 @@ import io.kay.internal.storage.file.FaultyDisk;
  * Every call to the file system fails once, one after the other: while the system starts, commits, takes
  * snapshots, and stops. It continues each time, and a restart has everything that was acknowledged.
  *
- * <p>The soak tier lets each call fail; the others a share that changes with the commit.
+ * <p>The commit picks the calls that fail. With {@code -Dtest.effort=12}, each does.
  */
-@FromTier(Tier.CI)
+@Slow
 class DiskFaultsTest {
 
     private static final String SYSTEM = "faults";
@@ -43,7 +43,7 @@ class DiskFaultsTest {
     private static final String TEXT = "x".repeat(25_000);
     private static final int NOTES = 4;
     private static final int LOANS = 200;
-    private static final int STEP = Tier.choose(12, 8, 1);
+    private static final int STEP = Effort.stride(12, 8);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay", "off");

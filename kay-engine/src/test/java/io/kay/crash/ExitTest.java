@@ -18,10 +18,9 @@ import io.kay.Panic;
 import io.kay.ResumeAction;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Somebody calls {@link System#exit} on a thread of the system. The hook that stops it waits for no thread that never
@@ -29,8 +28,7 @@ import io.kay.fixtures.Tier;
  * called: {@code UserCodeTableTest}.
  */
 @Timeout(600)
-@FromTier(Tier.CI)
-@Guards({"main", "assembly"})
+@Slow
 class ExitTest {
 
     @TempDir private Path directory;
@@ -45,10 +43,9 @@ class ExitTest {
             "COLLECT, 2, 100, 100, 1", "PAGE, 2, 100, 100, 1", "CONTINUATION, 1, 100, 100, 1",
             "REPLY_FUNCTION, 1, 100, 100, 1", "OFFLOAD, 1, 100, 100, 1", "LISTENER, 1, 100, 100, 1",
             "BACKGROUND, 1, 100, 100, 1"})
-    @FromTier(Tier.SOAK)
     void whoeverExitsLosesNothing(Leaver.Place place, int workers, long counted, long all, long clerks)
             throws Exception {
-        Seeds.assumePicked(Tier.choose(5, 3, 1), place + " " + workers);
+        Seeds.assumePicked(Effort.stride(5, 3), place + " " + workers);
         String output = leave(place, workers, false);
         assertThat(directory.resolve("stopped")).as(output).hasContent("0");
         Id<Clerk> clerk = Id.parse(Files.readString(directory.resolve("id")));
@@ -68,7 +65,7 @@ class ExitTest {
     @ParameterizedTest
     @CsvSource({"BROADCAST, 200", "BIRTH, 1100", "QUESTION, 1100", "COLLECT, 1100", "MESSAGE, 2100"})
     void withCommitsTheHandlerPanicsAndCanBeRetried(Leaver.Place place, long all) throws Exception {
-        Seeds.assumePicked(Tier.choose(5, 2, 1), place.name());
+        Seeds.assumePicked(Effort.stride(5, 2), place.name());
         String output = leave(place, 2, true);
 
         try (Engine system = Clerk.in(directory.resolve("state"), new Clerk.Office()).commits(true).start()) {

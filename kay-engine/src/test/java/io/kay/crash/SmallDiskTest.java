@@ -21,12 +21,11 @@ import io.kay.commits.CommitException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.SmallDisk;
 
 /** A system whose commits have the disk to themselves, and fill it. */
-@FromTier(Tier.CI)
+@Slow
 class SmallDiskTest {
 
     private static final int KIBIBYTES = 3 << 10;

@@ -24,9 +24,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.internal.storage.file.LogFile;
@@ -38,7 +37,7 @@ import io.kay.internal.storage.file.SnapshotDirectory;
  * <p>In the journals of transfers, accounts refused to pay more than they had. So their balances tell whether the
  * replay keeps the order of the run.
  */
-@FromTier(Tier.CI)
+@Slow
 class StartFromJournalTest {
 
     @TempDir private Path root;

@@ -29,8 +29,7 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.TypeView;
 import io.kay.internal.link.guest.Guest;
 import io.kay.internal.link.guest.GuestHost;
@@ -45,7 +44,7 @@ import io.kay.test.ActorTestKit;
  * What becomes of each kind of throw in each kind of call under each policy, seen from outside. {@code endings.txt} has the
  * expected table, and {@code docs/failures.md} is generated from it.
  */
-@FromTier(Tier.CI)
+@Slow
 class EndingsTest {
 
     enum Policy { PANIC, UNDO, KEEP_ORDER }

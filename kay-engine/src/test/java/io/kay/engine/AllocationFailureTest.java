@@ -10,18 +10,18 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
 
 /**
  * Each allocation outside the heap fails once, in a run that spawns, broadcasts, grows and empties values, asks inside and
  * outside, sets messages aside, makes up ids, collects and takes snapshots: see {@link AllocationRun}.
  *
- * <p>The soak tier tries each; the others try a share that changes with the commit.
+ * <p>The commit picks those that fail. With {@code -Dtest.effort=60}, each does.
  */
 class AllocationFailureTest {
 
-    private static final int STEP = Tier.choose(60, 30, 1);
+    private static final int STEP = Effort.stride(60, 30);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @TempDir private Path directory;

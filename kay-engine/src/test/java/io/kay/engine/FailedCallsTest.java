@@ -28,15 +28,14 @@ import io.kay.RefusedException;
 import io.kay.SnapshotException;
 import io.kay.commits.CommitException;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An exception tells what became of its call, as the guide says. */
 class FailedCallsTest {
 
     @ParameterizedTest
     @MethodSource("io.kay.engine.FailedCalls#rows")
-    @FromTier(Tier.CI)
+    @Slow
     void eachRowOfTheGuideHolds(FailedCalls.Row row, @TempDir Path directory) {
         assertThat(FailedCalls.provoke(row, directory)).isNotEmpty().allSatisfy(failure -> {
             assertThat(failure.thrown()).isInstanceOfSatisfying(KayException.class,

@@ -18,11 +18,10 @@ import io.kay.engine.Counter.Add;
 import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Instances fill the memory that a system may have. In a container, the operating system would kill its process. */
-@FromTier(Tier.CI)
+@Slow
 class FullMemoryTest {
 
     private static final long LIMIT = 64 << 20;

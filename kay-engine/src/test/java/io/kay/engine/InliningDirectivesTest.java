@@ -22,17 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
-@Guards({"main", "assembly"})
+@Slow
 class InliningDirectivesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"collect", "send"})
-    @FromTier(Tier.SOAK)
     void theJitMustInlineTheHandlersOfALaterSystemIntoTheirLoops(String way) throws Exception {
         Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xbatch",
                 "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*", "-XX:+UnlockDiagnosticVMOptions",

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.engine.IntervalBank.Acknowledged;
 import io.kay.engine.IntervalBank.Statement;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Real processes with {@code sync=interval} are killed under load. "The interval plus one commit" is counted in commits:
@@ -31,10 +31,10 @@ import io.kay.fixtures.Tier;
  * long as it says is left to {@link IntervalCommitsTest}.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@FromTier(Tier.CI)
+@Slow
 class KilledIntervalBankTest {
 
-    private static final int KILLS = Integer.getInteger("test.kills", Tier.count(2, 10, 50));
+    private static final int KILLS = Integer.getInteger("test.kills", Effort.count(2, 10));
 
     @TempDir private Path directory;
     private final SplittableRandom random = new SplittableRandom(Seeds.first());

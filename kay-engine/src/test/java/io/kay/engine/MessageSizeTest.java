@@ -24,11 +24,10 @@ import io.kay.engine.Parcel.Received;
 import io.kay.engine.Parcel.Text;
 import io.kay.engine.Parcel.Texts;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Messages at and beyond the limit of 64 MiB. */
-@FromTier(Tier.CI)
+@Slow
 class MessageSizeTest {
 
     private static final int LIMIT = 64 << 20;

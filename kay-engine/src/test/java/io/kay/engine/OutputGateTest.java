@@ -49,8 +49,7 @@ import io.kay.engine.Purse.Open;
 import io.kay.engine.Purse.Put;
 import io.kay.engine.Purse.Take;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.commit.Commits;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.door.OutputGate;
@@ -59,7 +58,7 @@ import io.kay.reactive.ReactiveActorSystem;
 import io.kay.simulation.Simulation;
 
 /** With commits, no output leaves before its cause is durable, and nothing else waits. */
-@FromTier(Tier.CI)
+@Slow
 class OutputGateTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);

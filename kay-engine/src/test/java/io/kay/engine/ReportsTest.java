@@ -29,12 +29,11 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.RefusedException;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** What exceptions and the log tell. In a process of its own, as other tests turn loggers off. */
-@FromTier(Tier.CI)
+@Slow
 class ReportsTest {
 
     private static final int REFUSED_ROWS = 25;

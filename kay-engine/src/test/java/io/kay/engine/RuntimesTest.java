@@ -15,14 +15,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.SnapshotSettings;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.memory.ChunkStorage;
 
 /** A system in JVMs with other modules, directories and compiler options than usual. */
-@FromTier(Tier.CI)
-@Guards({"main", "assembly"})
+@Slow
 class RuntimesTest {
 
     private static final String PROGRAM = Program.class.getName();
@@ -94,7 +91,6 @@ class RuntimesTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void compileCommandsHoldBesideTheDirective() throws Exception {
         Path file = Files.writeString(directory.resolve("commands"),
                 "# inline nothing\n\ndontinline " + PROGRAM.replace('.', '/') + " third ()I\n");
@@ -130,7 +126,6 @@ class RuntimesTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aDirectiveThatTheJvmRefusesIsReported() throws Exception {
         assertThat(run("-XX:CompilerDirectivesLimit=1")).contains(SLOW, "Could not add").doesNotContain(ADDED);
     }
@@ -144,7 +139,6 @@ class RuntimesTest {
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
     @ValueSource(strings = {"with a space", "missing"})
-    @FromTier(Tier.SOAK)
     void anUnusualTemporaryDirectoryCostsNoSpeed(String name) throws Exception {
         Files.createDirectory(directory.resolve("with a space"));
 

@@ -32,8 +32,7 @@ import io.kay.Spawning;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Many messages that are sent by one call of {@code sendAll}. */
 class SendBatchTest {
@@ -91,7 +90,7 @@ class SendBatchTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void threadsKeepTheOrderOfSingleMessagesAndBatches() {
         try (Engine system = builder().start()) {
             IntStream.range(0, 12) // more threads than outboxes on a small machine

@@ -29,8 +29,7 @@ import io.kay.engine.Chatter.Join;
 import io.kay.engine.Chatter.Report;
 import io.kay.engine.Chatter.Tell;
 import io.kay.engine.Chatter.Word;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.link.DomainIdentity;
 import io.kay.simulation.Simulation;
@@ -129,7 +128,7 @@ class SimulatedRestartsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aQuestionToAllEndsWheneverADomainMoves() throws IOException {
         Set<Class<?>> ends = new HashSet<>();
         for (int steps = 0; steps < 40; steps++) {

@@ -38,8 +38,7 @@ import io.kay.engine.Clerk.Perform;
 import io.kay.engine.Clerk.Take;
 import io.kay.engine.Clerk.Total;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.internal.lifecycle.LifeCycle.Phase;
 import io.kay.internal.storage.file.SnapshotDirectory;
@@ -47,7 +46,7 @@ import io.kay.internal.storage.image.AtCut;
 
 /** Whoever stops a system, from which thread, in which state: the last snapshot is taken, and everything ends. */
 @Timeout(120)
-@FromTier(Tier.CI)
+@Slow
 class StopTest {
 
     /** A drain that waits for what never comes lasts longer than the test. */

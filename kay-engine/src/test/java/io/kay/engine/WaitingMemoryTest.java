@@ -18,12 +18,11 @@ import io.kay.engine.Counter.Fail;
 import io.kay.engine.Counter.Start;
 import io.kay.engine.Counter.Total;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 
 /** What waits aside takes its own bytes, is counted, and is given back. */
-@FromTier(Tier.CI)
+@Slow
 class WaitingMemoryTest {
 
     private static final int MESSAGES = 200_000;

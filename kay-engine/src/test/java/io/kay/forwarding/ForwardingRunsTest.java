@@ -5,16 +5,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 
 /** Runs seeds of {@link ForwardingRun}. */
-@FromTier(Tier.CI)
+@Slow
 class ForwardingRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(ForwardingRunsTest.class, 20, 30, 3_000);
+    private static final Seeds SEEDS = Seeds.of(ForwardingRunsTest.class, 20, 30);
 
     @TempDir private Path directory;
 

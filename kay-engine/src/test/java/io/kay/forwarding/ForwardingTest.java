@@ -18,9 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.forwarding.Ledger.Content;
 import io.kay.forwarding.Ledger.Enter;
 import io.kay.forwarding.Ledger.Open;
@@ -52,7 +51,7 @@ class ForwardingTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void afterACrashNothingOvertakesWhatTheSnapshotHadUnread() {
         long unread = 0;
         for (long seed = 0; seed < 20; seed++) {

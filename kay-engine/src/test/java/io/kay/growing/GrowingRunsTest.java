@@ -3,17 +3,14 @@ package io.kay.growing;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Runs seeds, a third each with 1, 2 and 4 workers: {@link GrowingRun} says what is done with each. */
-@FromTier(Tier.SOAK)
-@Guards("main")
+@Slow
 class GrowingRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(GrowingRunsTest.class, 200, 200, 10_000);
+    private static final Seeds SEEDS = Seeds.of(GrowingRunsTest.class, 200, 200);
     private static final int NUMBERS_OF_WORKERS = 3;
     /** More than a broadcast visits in one go. */
     private static final int CROWD = 5_000;

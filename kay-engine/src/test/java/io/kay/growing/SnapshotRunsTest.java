@@ -27,10 +27,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.Simulation;
@@ -41,11 +39,10 @@ import io.kay.simulation.Simulation;
  * hold what plain Java held when that was taken. Systems run in threads, or are simulated: then steps are done
  * between the copies of chunks. Chunks are small, so that there are many. A third of the seeds each have 1, 2 and 4 workers.
  */
-@FromTier(Tier.SOAK)
-@Guards({"main", "storage"})
+@Slow
 class SnapshotRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(SnapshotRunsTest.class, 15, 30, 60);
+    private static final Seeds SEEDS = Seeds.of(SnapshotRunsTest.class, 15, 30);
 
     @TempDir private Path directory;
 

@@ -43,16 +43,15 @@ import io.kay.engine.Engine;
 import io.kay.engine.KeptPanics;
 import io.kay.engine.ReplicaCheck;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** Lists and maps with texts or plain values hold what those of the JDK hold, and all can be iterated. */
-@FromTier(Tier.CI)
+@Slow
 class TextCollectionsTest {
 
-    private static final Seeds SEEDS = Seeds.of(TextCollectionsTest.class, 20, 20, 2_000);
+    private static final Seeds SEEDS = Seeds.of(TextCollectionsTest.class, 20, 20);
 
     record Line(int pieces, @MaxLength(4) String unit) {}
 

@@ -32,14 +32,11 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A handler throws for each of a million messages, in a process with commits and 256 MB each on and off the heap. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(900)
-@Guards({"main", "storage"})
 class FloodOfFailuresTest {
 
     private static final int MILLION = 1_000_000;

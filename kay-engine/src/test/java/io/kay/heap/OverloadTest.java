@@ -30,10 +30,8 @@ import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.Flood;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Pod;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.heap.Flooded.Door;
 import io.kay.heap.Flooded.Drain;
 import io.kay.heap.Flooded.Front;
@@ -46,8 +44,7 @@ import io.kay.internal.storage.file.SnapshotDirectory;
  * Each place where work waits is offered ten times what it takes, in a process with little memory. Callers of another
  * type are answered throughout, all that was acknowledged takes effect, and afterwards as much state fits as before.
  */
-@FromTier(Tier.CI)
-@Guards({"main", "transactions"})
+@Slow
 class OverloadTest {
 
     private static final int HEAP_MEGABYTES = 48;
@@ -57,7 +54,7 @@ class OverloadTest {
     @TempDir private Path directory;
 
     enum Place {
-        SENDS, ASKS_WITH_COMMITS, HANDLERS, LATE_ANSWERS, LOCKS, LARGE_OFFLOADS, // the others are of the soak tier
+        SENDS, ASKS_WITH_COMMITS, HANDLERS, LATE_ANSWERS, LOCKS, LARGE_OFFLOADS, // of the first test
         LARGE_SENDS, ASKS, BROADCASTS, BATCHES, COLLECTS, MULTIPLYING_HANDLERS, MULTIPLYING_BROADCAST, ASKING_HANDLERS,
         MANY_THREADS, STALLED_COMMIT, PARKED, OFFLOADS
     }
@@ -68,7 +65,6 @@ class OverloadTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void soItDoesInAllOtherPlaces() throws Exception {
         flood(List.of(Place.values()).subList(Place.LARGE_SENDS.ordinal(), Place.values().length));
     }

@@ -32,9 +32,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.heap.Archives.Archive;
 import io.kay.heap.Archives.Book;
 import io.kay.heap.Archives.Mote;
@@ -49,8 +47,7 @@ import io.kay.internal.link.StreamId;
 import io.kay.link.DomainIdentity;
 
 /** Whatever ran also stops, starts and converts with the same heap. Each step is a process that prints one result. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "storage"})
+@Slow
 class SmallHeapTest {
 
     private static final String RESULT = "result: ";

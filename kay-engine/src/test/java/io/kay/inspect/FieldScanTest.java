@@ -24,8 +24,7 @@ import io.kay.Instance;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.FieldStatistics.Bucket;
 import io.kay.inspect.Sensor.Alive;
 import io.kay.inspect.Sensor.BreakDown;
@@ -34,7 +33,7 @@ import io.kay.inspect.Sensor.Measure;
 import io.kay.inspect.Sensor.Remove;
 import io.kay.test.ActorTestKit;
 
-@FromTier(Tier.CI)
+@Slow
 class FieldScanTest {
 
     private static final Duration LONG = Duration.ofSeconds(60);

@@ -23,9 +23,8 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.route.KeySchema;
 import io.kay.internal.row.FieldKind;
@@ -44,7 +43,7 @@ import io.kay.keys.Seats.Reordered;
 import io.kay.link.DomainIdentity;
 
 /** A version in which the bytes of a key mean something else rebuilds the index or refuses, like its dry run. */
-@FromTier(Tier.CI)
+@Slow
 class ChangedKeyTest {
 
     private static final int SEATS = 40;

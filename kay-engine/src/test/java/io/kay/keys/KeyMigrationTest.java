@@ -17,8 +17,7 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.keys.Versions.Named;
 import io.kay.keys.Versions.Nameless;
 import io.kay.keys.Versions.Renamed;
@@ -38,7 +37,7 @@ class KeyMigrationTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void instancesAreFoundAfterTheirKeyWasRenamed() {
         Map<String, Id<Named>> before = new HashMap<>();
         try (Engine system = start(Named.class, 2)) {

@@ -20,9 +20,8 @@ import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 import io.kay.parking.Purse.Balance;
 import io.kay.parking.Purse.Credit;
 import io.kay.parking.Purse.Open;
@@ -30,8 +29,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** What becomes of a one-way message whose handler throws under the policy undo. */
-@FromTier(Tier.CI)
-@Guards("main")
+@Slow
 class ParkedMessagesTest {
 
     private static final KeyAddress<Purse> ANN = new KeyAddress<>(Purse.class, "ann");
@@ -112,7 +110,6 @@ class ParkedMessagesTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aListThatWouldFillTheHeapFailsAndAShorterOneDoesNot() {
         try (ActorTestKit kay = test.inOrder().allowFailures()) {
             kay.findOrSpawn(new Open("ann"));
@@ -134,9 +131,8 @@ class ParkedMessagesTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void noCrashLosesOrRepeatsAMessage() {
-        test.commits().seeds(Tier.count(2, 6, 200), kay -> {
+        test.commits().seeds(Effort.count(2, 6), kay -> {
             broken.set(true);
             kay.allowFailures();
             for (int round = 0; round < 12; round++) {

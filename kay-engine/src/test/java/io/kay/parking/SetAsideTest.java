@@ -24,8 +24,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.parking.Purse.Balance;
 import io.kay.parking.Purse.Credit;
 import io.kay.parking.Purse.Open;
@@ -33,7 +32,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** {@code kay.failures.park}, without the policy undo. */
-@FromTier(Tier.CI)
+@Slow
 class SetAsideTest {
 
     private static final KeyAddress<Purse> ANN = new KeyAddress<>(Purse.class, "ann");

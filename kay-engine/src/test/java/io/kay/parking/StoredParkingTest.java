@@ -41,17 +41,14 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
 
 /** Parked messages of real systems: in files, over upgrades, and in great numbers. */
 @Timeout(300)
-@FromTier(Tier.CI)
-@Guards({"main", "storage"})
+@Slow
 class StoredParkingTest {
 
     @TempDir Path directory;
@@ -314,7 +311,6 @@ class StoredParkingTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aTypeWithTooManyPanicsAndOthersAreServed() {
         Duration behindAll = Duration.ofMinutes(4); // a busy machine takes over a minute to park them
         try (Engine kay = builder(First.class, false).askTimeout(behindAll).park(Set.of("Stamp")).start()) {

@@ -38,9 +38,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Crate.Add;
 import io.kay.query.Crate.Burst;
 import io.kay.query.Crate.Drop;
@@ -48,7 +46,6 @@ import io.kay.query.Crate.Pack;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
-@Guards("queries")
 class QueryTest {
 
     private static Query<Crate> crates(ActorSystem system) {
@@ -102,7 +99,7 @@ class QueryTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void eachSurvivorComesOnceWhileOthersDieAndAreBornBetweenTheSlices() {
         try (ActorTestKit kit = onePartition().inOrder()) {
             List<Id<Crate>> alive = new ArrayList<>(pack(kit.system(), 10_000));
@@ -139,7 +136,7 @@ class QueryTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void moreRowsThanOnePassHoldsComeInOrderButTooManyGroupsFail() {
         try (Engine system = new ActorSystemBuilder().actorType(Crate.class).start()) {
             List<Id<Crate>> ids = pack(system, 100_010);
@@ -221,7 +218,7 @@ class QueryTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void noCrashContradictsAResult() {
         ActorTestKit.of(Crate.class).commits().seeds(15, kit -> {
             var _ = kit.system().ask(kit.spawn(new Pack(1)), new Add(1));

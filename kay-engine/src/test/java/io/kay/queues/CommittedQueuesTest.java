@@ -23,8 +23,7 @@ import io.kay.Id;
 import io.kay.PanicScope;
 import io.kay.World;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.queues.Courier.Carry;
 import io.kay.queues.Courier.Confirm;
 import io.kay.queues.Courier.Hire;
@@ -105,7 +104,7 @@ class CommittedQueuesTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.CI)
+    @Slow
     void messagesBehindAPanicAreWrittenOnce(PanicScope scope) {
         station.settings = builder -> builder.failurePolicy(FailurePolicy.PANIC).panicScope(scope);
         station.crash();

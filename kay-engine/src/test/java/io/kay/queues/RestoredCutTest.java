@@ -23,9 +23,8 @@ import io.kay.ResumeAction;
 import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.row.KeyFormat;
 import io.kay.internal.storage.file.Disk;
 import io.kay.queues.Courier.Carry;
@@ -35,14 +34,14 @@ import io.kay.queues.Courier.Last;
 import io.kay.queues.Courier.Rush;
 
 /** Random handlers spawn, ask, broadcast, die and panic, between commits, snapshots and crashes. */
-@FromTier(Tier.CI)
+@Slow
 class RestoredCutTest {
 
     @TempDir private Path directory;
 
     @Test
     void snapshotAndLogEqualASnapshotOfTheSameCutAlsoAfterFurtherCrashes() {
-        Seeds.of(RestoredCutTest.class, 3, 20, 1_000).forEach(seed -> {
+        Seeds.of(RestoredCutTest.class, 3, 20).forEach(seed -> {
             Path root = Files.createTempDirectory(directory, "seed");
             new Program(seed).run(root.resolve("first"));
             Disk.REAL.deleteTree(root);

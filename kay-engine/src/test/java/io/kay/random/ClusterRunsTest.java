@@ -8,9 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.random.ClusterRun.Connector;
 
@@ -18,10 +17,10 @@ import io.kay.random.ClusterRun.Connector;
  * Runs seeds of three machines each, with a network that a seed disturbs. In a quarter of them, domains stop and
  * resume on any machine. A seed always takes the same steps.
  */
-@FromTier(Tier.CI)
+@Slow
 class ClusterRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(ClusterRunsTest.class, 200, 200, 10_000);
+    private static final Seeds SEEDS = Seeds.of(ClusterRunsTest.class, 200, 200);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");

@@ -8,18 +8,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 
 /**
  * Runs seeds of up to three machines each, whose keys must be unique in all of them. A seed always takes the same steps.
  */
-@FromTier(Tier.CI)
+@Slow
 class KeyedClusterRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 100, 100, 3_000);
+    private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 100, 100);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");

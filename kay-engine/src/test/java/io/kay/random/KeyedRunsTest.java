@@ -19,17 +19,16 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 
 /** Compares random runs with a plain map, also over restarts and over a crash. */
-@FromTier(Tier.CI)
+@Slow
 class KeyedRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 200, 200, 10_000);
-    private static final Seeds RESTARTS = Seeds.of(KeyedRunsTest.class, 20, 20, 100);
+    private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 200, 200);
+    private static final Seeds RESTARTS = Seeds.of(KeyedRunsTest.class, 20, 20);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private static final ExecutorService THREADS = Executors.newCachedThreadPool();

@@ -11,9 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.stream.FaultyNetwork;
 import io.kay.internal.link.stream.PlantedFault;
 import io.kay.internal.link.stream.ResumeFault;
@@ -21,8 +19,7 @@ import io.kay.random.ClusterRun.Connector;
 import io.kay.simulation.SimulatedNetwork;
 
 /** The checks of {@link ClusterRunsTest} find mistakes. Each is planted between the domains of a few runs. */
-@FromTier(Tier.CI)
-@Guards("links")
+@Slow
 class PlantedFaultsTest {
 
     private static final int SEEDS = 100;
@@ -55,7 +52,6 @@ class PlantedFaultsTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.SOAK)
     void aFaultIsFound(PlantedFault fault) {
         assertIsFound(fault, () -> new Faulty(new FaultyNetwork(fault)), 0);
     }

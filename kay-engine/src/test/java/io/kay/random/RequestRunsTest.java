@@ -12,18 +12,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.fixtures.FaultyClasses;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.random.RequestOracle.Invariant;
 
 /** Runs seeds of answer handles and request ids against a {@link RequestOracle}. A seed always takes the same steps. */
-@FromTier(Tier.CI)
-@Guards({"main", "storage"})
+@Slow
 class RequestRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(RequestRunsTest.class, 10, 10, 2_000);
+    private static final Seeds SEEDS = Seeds.of(RequestRunsTest.class, 10, 10);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Snapshot", "error");
@@ -43,7 +40,6 @@ class RequestRunsTest {
     @CsvSource({"a refusal is not kept, internal.turn.request.Requests#rememberRefusal, remember, ONE_OUTCOME",
             "a kept refusal undoes nothing, internal.turn.request.Requests, undo, ONE_EFFECT",
             "each start numbers its asks from zero, engine.Past, ofStart, OWN_ANSWER"})
-    @FromTier(Tier.SOAK)
     void aPlantedFaultIsFound(String fault, String caller, String omitted, Invariant broken) throws Exception {
         FaultyClasses classes = new FaultyClasses("io.kay.", omitted, List.of(caller));
         Method violations =

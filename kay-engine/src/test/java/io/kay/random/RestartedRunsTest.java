@@ -11,19 +11,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 
 /**
  * Interrupts runs, a third each with 1, 2 and 4 workers, and lets them go on from a snapshot that was taken while
  * everything moved.
  */
-@FromTier(Tier.CI)
+@Slow
 class RestartedRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(RestartedRunsTest.class, 30, 30, 300);
+    private static final Seeds SEEDS = Seeds.of(RestartedRunsTest.class, 30, 30);
 
     private static final ExecutorService THREADS = OutsideThread.pool();
 

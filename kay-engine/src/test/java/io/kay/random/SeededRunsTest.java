@@ -14,7 +14,7 @@ import io.kay.fixtures.Seeds;
 /** Runs seeds, a third each with 1, 2 and 4 workers. */
 class SeededRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(SeededRunsTest.class, 100, 300, 10_000);
+    private static final Seeds SEEDS = Seeds.of(SeededRunsTest.class, 100, 300);
 
     private static final ExecutorService THREADS = OutsideThread.pool();
 

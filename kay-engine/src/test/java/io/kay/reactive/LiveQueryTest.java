@@ -38,8 +38,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Group;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Query;
@@ -52,7 +51,7 @@ import io.kay.test.ActorTestKitBuilder;
 
 /** Watched queries in the test kit, where no period passes unless the test says so. */
 @SuppressWarnings("NullAway.Init") // each test starts a kit of its own
-@FromTier(Tier.CI)
+@Slow
 class LiveQueryTest {
 
     private static final Duration PERIOD = Duration.ofHours(1);

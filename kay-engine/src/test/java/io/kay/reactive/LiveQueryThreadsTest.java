@@ -20,12 +20,11 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Watched queries on real threads. */
-@FromTier(Tier.CI)
+@Slow
 class LiveQueryThreadsTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -36,14 +36,11 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Runs the Reactive Streams TCK on each publisher of kay. Its methods are dynamic tests, so TestNG runs nothing. */
-@FromTier(Tier.CI)
-@Guards({"links", "assembly"})
+@Slow
 class ReactiveStreamsTckTest {
 
     /** The TCK asks for billions of values where it cancels after a few. */
@@ -120,7 +117,6 @@ class ReactiveStreamsTckTest {
     }
 
     @TestFactory
-    @FromTier(Tier.SOAK)
     Stream<DynamicTest> aSubscriptionAsAFlux() {
         return tck(true, reactive.subscribe(dead(), Count.class), values -> Flux
                 .defer(() -> reactive.subscribe(sources.key(keys.incrementAndGet()), Count.class, begin(values))));
@@ -136,26 +132,22 @@ class ReactiveStreamsTckTest {
     }
 
     @TestFactory
-    @FromTier(Tier.SOAK)
     Stream<DynamicTest> watchedAnswers() {
         return tck(false, null, _ -> reactive.watchAnswers(only(), sources.question(Source::next), PERIOD));
     }
 
     @TestFactory
-    @FromTier(Tier.SOAK)
     Stream<DynamicTest> repeatedAnswers() {
         return tck(false, null, _ -> reactive.askEvery(only(), sources.question(Source::next), PERIOD));
     }
 
     @TestFactory
-    @FromTier(Tier.SOAK)
     Stream<DynamicTest> aWatchedQuery() {
         sources.of(0).beat();
         return tck(false, null, _ -> reactive.watchQuery(Query.from(sources), PERIOD).list(Beats.class));
     }
 
     @TestFactory
-    @FromTier(Tier.SOAK)
     Stream<DynamicTest> theWatchOfTheInspector() {
         ReactiveInspector inspector = new ReactiveInspector(system.inspector());
         return tck(false, inspector.watch(dead(), Duration.ofMinutes(1)), _ -> {

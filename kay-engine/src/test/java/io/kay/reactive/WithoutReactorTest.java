@@ -17,13 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Actor;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Reactor is an optional dependency: here is a class path without it. */
-@FromTier(Tier.SOAK)
-@Guards("assembly")
+@Slow
 class WithoutReactorTest {
 
     private final URLClassLoader classes = new URLClassLoader(

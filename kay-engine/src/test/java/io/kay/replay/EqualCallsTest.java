@@ -18,9 +18,8 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.replay.Till.Bank;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
@@ -29,7 +28,7 @@ import io.kay.simulation.Simulation;
  * A recorded resolution belongs to one call, and not to an equal one that the run has handled. Each stored journal
  * has deposits of 10 to till 1, of which the bank has failed the second, unless a test says otherwise.
  */
-@FromTier(Tier.CI)
+@Slow
 class EqualCallsTest {
 
     private static final KeyAddress<Till> TILL = new KeyAddress<>(Till.class, 1);

@@ -30,16 +30,15 @@ import io.kay.PanicScope;
 import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.ClockProbe;
 import io.kay.simulation.Simulation;
 
 /** The replay of a stored journal ends where its run did: each desk has the same log, with the same times. */
-@FromTier(Tier.CI)
+@Slow
 class ReplayTest {
 
     private static final int DESKS = Desk.FRAGILE;

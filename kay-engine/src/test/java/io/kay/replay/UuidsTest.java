@@ -32,9 +32,8 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** {@code World.newUuid()} across restarts. Without a last snapshot, a stop leaves the directory as a crash does. */
 class UuidsTest {
@@ -148,7 +147,7 @@ class UuidsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aReplayRepeatsThoseOfBirthsMessagesQuestionsBroadcastsAlarmsAndChains() {
         List<String> before = KilledJournals.unpack("uuids", directory);
 
@@ -164,7 +163,7 @@ class UuidsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void messagesThatSwapPlacesInAReplayKeepTheirOwn() {
         List<String> before = KilledJournals.unpack("uuids-passed", directory);
         SWITCHES.put("swap", true);
@@ -176,7 +175,7 @@ class UuidsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"commits", "snapshots"})
-    @FromTier(Tier.CI)
+    @Slow
     void noneComesAgainAfterARestart(String durability) {
         List<UUID> all = new ArrayList<>();
         for (int start = 0; start < 3; start++) {

@@ -26,8 +26,7 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Copies;
 import io.kay.requests.Sales.Ledger;
 import io.kay.requests.Sales.Order;
@@ -240,7 +239,7 @@ class DeadInstancesTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void retriesTakeEffectOnceAcrossCrashes() {
         sales().commits().seeds(10, kay -> payWithRetries(kay, 0.03));
     }

@@ -13,15 +13,14 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.ActorSystem;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.requests.Sales.Ledger;
 import io.kay.requests.Sales.Order;
 import io.kay.simulation.ClockProbe;
 
 /** Tombstones from before and after the last snapshot outlast a killed process. */
-@FromTier(Tier.CI)
+@Slow
 class KilledOrdersTest {
 
     private static final int ORDERS = 40;

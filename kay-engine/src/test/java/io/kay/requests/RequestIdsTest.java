@@ -29,11 +29,10 @@ import io.kay.ResumeAction;
 import io.kay.engine.Engine;
 import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
-@FromTier(Tier.CI)
+@Slow
 class RequestIdsTest {
 
     private static final UUID ID = new UUID(1, 2);

@@ -31,12 +31,11 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A start is refused if the retry of a remembered request would take effect again, unless a setting allows that. */
-@FromTier(Tier.CI)
+@Slow
 class RequestUpgradesTest {
 
     private static final String BEFORE = "io.kay.requests.RequestUpgradesTest.Before.";

@@ -30,8 +30,7 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** Requests of one kind share a form in their instance's table. */
@@ -161,7 +160,7 @@ class ShortEntriesTest {
 
     /** The figure in the guide. It includes the unused room in tails and chunks. */
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aUuidWithALongAsItsAnswerTakesAbout64Bytes() {
         int requests = 1_000_000;
         try (Engine system = new ActorSystemBuilder().actorType(Purse.class)

@@ -21,9 +21,8 @@ import io.kay.JournalException;
 import io.kay.KeyAddress;
 import io.kay.NoSuchInstanceException;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.CrashingCluster.Domain;
 import io.kay.simulation.Purse.Credit;
 import io.kay.simulation.Purse.Open;
@@ -33,12 +32,12 @@ import io.kay.simulation.Purse.Relay;
 import io.kay.simulation.Purse.Statement;
 
 /** Payments between domains with commits, amid crashes, power cuts, failing disks, moves, joins and broken links. */
-@FromTier(Tier.CI)
+@Slow
 class ClusterCrashRunsTest {
 
     @Test
     void eachMessageTakesEffectOnceAndNoAnswerIsContradicted(@TempDir Path directory) {
-        Seeds.of(ClusterCrashRunsTest.class, 3, 12, 600).forEach(seed -> {
+        Seeds.of(ClusterCrashRunsTest.class, 3, 12).forEach(seed -> {
             try (CrashingCluster cluster = new CrashingCluster(seed, directory, 2)) {
                 new Run(cluster, new SplittableRandom(seed)).run();
             }

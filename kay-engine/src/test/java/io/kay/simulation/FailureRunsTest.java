@@ -5,16 +5,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Seeded programs in which any call may fail under the policy undo; see {@link FailureRun}. */
-@FromTier(Tier.CI)
+@Slow
 class FailureRunsTest {
 
     @Test
     void aProgramEqualsAModelThatSkipsItsFailedCalls(@TempDir Path directory) {
-        Seeds.of(FailureRunsTest.class, 5, 10, 2000).forEach(seed -> FailureRun.run(seed, directory));
+        Seeds.of(FailureRunsTest.class, 5, 10).forEach(seed -> FailureRun.run(seed, directory));
     }
 }

@@ -7,20 +7,19 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.IndexOracle.Tally;
 
 /** Seeded programs whose queries use indexes; see {@link IndexRun}. */
-@FromTier(Tier.CI)
+@Slow
 class IndexRunsTest {
 
     @Test
     void anIndexGivesTheResultsOfAScan(@TempDir Path directory) {
         Tally tally = new Tally();
 
-        Seeds.of(IndexRunsTest.class, 3, 14, 1000).forEach(seed -> IndexRun.run(seed, directory, tally));
+        Seeds.of(IndexRunsTest.class, 3, 14).forEach(seed -> IndexRun.run(seed, directory, tally));
 
         System.out.println(tally);
         assertThat(tally.indexed).as("%s", tally).isGreaterThan(tally.indexable / 2);

@@ -10,19 +10,18 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Reads by a lease, amid takeovers, handovers, crashes, freezes, slow statements and clocks that drift and jump. */
-@FromTier(Tier.CI)
+@Slow
 class LeaseRunsTest {
 
     private static final int MOST_SEEDS_FOR_ALL_EVENTS = 20;
 
     @Test
     void readsAreLinearizableAndTransactionsStrictlySerializable(@TempDir Path directory) {
-        Seeds.of(LeaseRunsTest.class, 2, 6, 500).forEach(seed -> LeaseRun.run(seed, directory));
+        Seeds.of(LeaseRunsTest.class, 2, 6).forEach(seed -> LeaseRun.run(seed, directory));
     }
 
     @Test

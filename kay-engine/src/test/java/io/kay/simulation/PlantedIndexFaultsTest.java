@@ -15,9 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.IndexRun.Plan;
 import io.kay.simulation.IndexRun.Storage;
 
@@ -27,8 +25,7 @@ import io.kay.simulation.IndexRun.Storage;
  * <p>The rollback of a refused or undone call is not among them. It follows its handler at once, so the marks of the
  * setters are still there. And a death marks only the row that moves: an index sees by itself that the last one has gone.
  */
-@FromTier(Tier.SOAK)
-@Guards({"main", "queries"})
+@Slow
 class PlantedIndexFaultsTest {
 
     private static final int SEEDS = 40;

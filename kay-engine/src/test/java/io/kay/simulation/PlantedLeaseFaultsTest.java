@@ -2,7 +2,6 @@ package io.kay.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -17,11 +16,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The history of a {@link LeaseRun} alone shows mistakes in reading by a lease. Each is planted in the bytecode. */
-@FromTier(Tier.CI)
+@Slow
 class PlantedLeaseFaultsTest {
 
     private static final int SEEDS = 30;
@@ -33,38 +31,36 @@ class PlantedLeaseFaultsTest {
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
-        A_SUCCESSOR_DOES_NOT_WAIT(Tier.CI, new Change("engine.RemoteStart#resume", "awaitPredecessors", "")),
-        A_RELEASE_SKIPS_AN_EARLIER_LEASE(Tier.CI, new Change("internal.door.Lease#end", "nanosToWait", "")),
+        A_SUCCESSOR_DOES_NOT_WAIT(new Change("engine.RemoteStart#resume", "awaitPredecessors", "")),
+        A_RELEASE_SKIPS_AN_EARLIER_LEASE(new Change("internal.door.Lease#end", "nanosToWait", "")),
         /** Each store grants its leases itself, so this one lies in the simulated store. */
-        A_LEASE_COUNTS_FROM_THE_END_OF_ITS_STATEMENT(Tier.CI,
+        A_LEASE_COUNTS_FROM_THE_END_OF_ITS_STATEMENT(
                 new Change("simulation.SteppedStore$Claim#answered", "grant",
                         "internal.door.LeaseFaults#grantFromNow")),
-        THE_LEASE_IS_CHECKED_BEFORE_THE_LAST_READ(Tier.CI,
+        THE_LEASE_IS_CHECKED_BEFORE_THE_LAST_READ(
                 new Change("internal.transaction.Participant#join", "now",
                         "internal.transaction.ReaderFaults#checkAtFirstRead"),
                 new Change("internal.transaction.Participant#voteAsReader", "sendAfterRead",
                         "internal.transaction.ReaderFaults#voteAsChecked")),
-        THE_WAIT_LEAVES_NO_ROOM_FOR_DRIFT(Tier.SOAK,
+        THE_WAIT_LEAVES_NO_ROOM_FOR_DRIFT(
                 new Change("internal.door.Lease#<init>", "toNanos", "internal.door.LeaseFaults#waitWithoutMargin")),
-        ONLY_THE_MONOTONIC_CLOCK_ENDS_A_LEASE(Tier.SOAK,
+        ONLY_THE_MONOTONIC_CLOCK_ENDS_A_LEASE(
                 new Change("internal.door.Lease#check", "isWithin",
                         "internal.door.LeaseFaults#isWithinByMonotonicClock")),
-        ONLY_THE_WALL_CLOCK_ENDS_A_LEASE(Tier.SOAK,
+        ONLY_THE_WALL_CLOCK_ENDS_A_LEASE(
                 new Change("internal.door.Lease#check", "isWithin", "internal.door.LeaseFaults#isWithinByWallClock")),
-        NO_CHANGE_OF_A_ROW_IS_NOTED(Tier.SOAK, new Change("internal.memory.InstanceStore#noteRecent", "add", "")),
-        AN_ANSWER_IS_CLEARED_BEFORE_ITS_COMMIT(Tier.SOAK,
+        NO_CHANGE_OF_A_ROW_IS_NOTED(new Change("internal.memory.InstanceStore#noteRecent", "add", "")),
+        AN_ANSWER_IS_CLEARED_BEFORE_ITS_COMMIT(
                 new Change(END_OF_TURN, "neededForRead", "internal.door.LeaseFaults#neededWithoutChanges")),
-        AN_ANSWER_IS_CLEARED_WITHOUT_A_LEASE(Tier.SOAK,
+        AN_ANSWER_IS_CLEARED_WITHOUT_A_LEASE(
                 new Change(END_OF_TURN, "neededForRead", "internal.door.LeaseFaults#neededWithoutLease")),
-        A_READER_VOTES_BEFORE_THE_COMMIT_OF_WHAT_IT_HAS_SHOWN(Tier.SOAK,
+        A_READER_VOTES_BEFORE_THE_COMMIT_OF_WHAT_IT_HAS_SHOWN(
                 new Change("internal.transaction.Site#endTurn", "neededForRead",
                         "internal.door.LeaseFaults#neededWithoutChanges"));
 
-        private final Tier tier;
         private final List<Change> changes;
 
-        Fault(Tier tier, Change... changes) {
-            this.tier = tier;
+        Fault(Change... changes) {
             this.changes = Stream.concat(Stream.of(KNOWN_ORIGINS), Stream.of(changes)).toList();
         }
     }
@@ -72,7 +68,6 @@ class PlantedLeaseFaultsTest {
     @ParameterizedTest
     @EnumSource
     void aFaultIsFound(Fault fault, @TempDir Path directory) throws Exception {
-        assumeTrue(fault.tier.runs(), "A higher tier plants this fault");
         FaultyClasses classes = new FaultyClasses("io.kay.", fault.changes);
         classes.setDefaultAssertionStatus(false); // an assertion would find some faults before the history does
         Method run = runIn(classes);

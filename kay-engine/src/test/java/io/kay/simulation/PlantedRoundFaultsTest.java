@@ -1,7 +1,6 @@
 package io.kay.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -14,13 +13,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The checks of {@link RoundRun} find mistakes. Each is planted in the bytecode of the engine. */
-@FromTier(Tier.SOAK)
-@Guards("storage")
+@Slow
 class PlantedRoundFaultsTest {
 
     private static final int SEEDS = 20;
@@ -28,21 +24,19 @@ class PlantedRoundFaultsTest {
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
-        A_PUBLICATION_BEFORE_THE_STATEMENT_HAS_RETURNED(Tier.CI,
+        A_PUBLICATION_BEFORE_THE_STATEMENT_HAS_RETURNED(
                 new Change("internal.storage.save.Committer#appendInRound", "store",
                         "internal.storage.save.RoundFaults#storeAndPublish")),
-        A_READ_IS_PUBLISHED_WITHOUT_THE_CONFIRMATION(Tier.CI, without("appendInRound", "confirmAtFlush")),
-        A_READ_LEAVES_WITHOUT_ASKING_THE_STORE(Tier.CI,
+        A_READ_IS_PUBLISHED_WITHOUT_THE_CONFIRMATION(without("appendInRound", "confirmAtFlush")),
+        A_READ_LEAVES_WITHOUT_ASKING_THE_STORE(
                 new Change("internal.door.OutputGate#holdAnswer", "getAsLong", "")),
-        A_DOMAIN_IS_LEFT_BEHIND_FOR_EVER(Tier.CI, without("cutInRound", "wake")),
-        NOBODY_PUBLISHES_A_REPEATED_STATEMENT(Tier.SOAK, without("publishInRound", "wake")),
-        THE_ROUND_FORGETS_A_DOMAIN_THAT_WAS_LOCKED(Tier.SOAK, without("unlock", "raised"));
+        A_DOMAIN_IS_LEFT_BEHIND_FOR_EVER(without("cutInRound", "wake")),
+        NOBODY_PUBLISHES_A_REPEATED_STATEMENT(without("publishInRound", "wake")),
+        THE_ROUND_FORGETS_A_DOMAIN_THAT_WAS_LOCKED(without("unlock", "raised"));
 
-        private final Tier tier;
         private final Change change;
 
-        Fault(Tier tier, Change change) {
-            this.tier = tier;
+        Fault(Change change) {
             this.change = change;
         }
 
@@ -54,7 +48,6 @@ class PlantedRoundFaultsTest {
     @ParameterizedTest
     @EnumSource
     void aFaultIsFound(Fault fault, @TempDir Path directory) throws Exception {
-        assumeTrue(fault.tier.runs(), "A higher tier plants this fault");
         FaultyClasses classes = new FaultyClasses("io.kay.", List.of(fault.change));
         Method run = classes.loadClass(RoundRun.class.getName()).getDeclaredMethod("run", long.class, Path.class);
         run.setAccessible(true);

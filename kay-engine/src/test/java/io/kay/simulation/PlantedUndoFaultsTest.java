@@ -15,14 +15,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.FailureRun.Plan;
 
 /** The checks of {@link FailureRun} find mistakes. Each is planted in the bytecode of the engine. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "storage"})
+@Slow
 class PlantedUndoFaultsTest {
 
     private static final int SEEDS = 200;

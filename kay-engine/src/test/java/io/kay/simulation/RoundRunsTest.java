@@ -10,24 +10,23 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The commit round of a pod, amid crashes, failing statements, slow handlers, takeovers, snapshots and moves. */
-@FromTier(Tier.CI)
+@Slow
 class RoundRunsTest {
 
     private static final int MOST_SEEDS_FOR_ALL_EVENTS = 20;
 
     @Test
     void allIsAnsweredAndNoAnswerIsContradicted(@TempDir Path directory) {
-        Seeds.of(RoundRunsTest.class, 2, 4, 300).forEach(seed -> RoundRun.run(seed, directory));
+        Seeds.of(RoundRunsTest.class, 2, 4).forEach(seed -> RoundRun.run(seed, directory));
     }
 
     @Test
     void thatAlsoHoldsWithLeases(@TempDir Path directory) {
-        Seeds.of(RoundRunsTest.class, 1, 2, 150).forEach(seed -> RoundRun.runWithLeases(seed, directory));
+        Seeds.of(RoundRunsTest.class, 1, 2).forEach(seed -> RoundRun.runWithLeases(seed, directory));
     }
 
     @Test

@@ -25,9 +25,9 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Manifest;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.file.SnapshotReader;
@@ -45,7 +45,7 @@ import io.kay.snapshot.Account.PayIfGood;
  */
 class DamageTest {
 
-    private static final int OTHERS = Tier.count(60, 300, 300);
+    private static final int OTHERS = Effort.count(60, 300);
     private static final boolean ALL = OTHERS >= 10_000;
     private static final int LENGTHS = ALL ? 100 : 5;
     private static final long SEED = Seeds.first();
@@ -143,7 +143,7 @@ class DamageTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aFlippedByteOfTheManifestIsFound() throws IOException {
         Path manifest = snapshot().resolve(SnapshotWriter.MANIFEST);
         long length = Files.size(manifest);
@@ -158,7 +158,7 @@ class DamageTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aFlippedByteElsewhereIsFoundOrHarmless() throws IOException {
         List<Path> files = new ArrayList<>(files());
         files.removeIf(file -> file.endsWith(SnapshotWriter.MANIFEST));
@@ -192,7 +192,7 @@ class DamageTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aFileThatIsCutOffIsFound() throws IOException {
         for (Path file : files()) {
             byte[] content = Files.readAllBytes(file);

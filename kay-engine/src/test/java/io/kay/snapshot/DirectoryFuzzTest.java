@@ -28,10 +28,10 @@ import io.kay.JournalException;
 import io.kay.SnapshotException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Copies;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.FastDisk;
@@ -45,10 +45,10 @@ import io.kay.snapshot.Account.Pay;
  * swapped, copied, gone or new. A start finds exactly what was acknowledged, or it is refused with an exception that says
  * where. At the end of a journal, damage may look as if the last message had been torn.
  */
-@FromTier(Tier.CI)
+@Slow
 class DirectoryFuzzTest {
 
-    private static final int TRIES = Tier.count(100, 100, 500);
+    private static final int TRIES = Effort.count(100, 100);
     private static final long SEED = Seeds.first();
     private static final int ACCOUNTS = 150;
     private static final int LONGEST_RANGE = 6000;

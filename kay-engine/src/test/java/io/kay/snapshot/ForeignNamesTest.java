@@ -19,15 +19,12 @@ import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
 
 /** An operator keeps other things in the directory: copies, downloads, notes. None of them counts as kay's. */
-@FromTier(Tier.CI)
-@Guards("storage")
+@Slow
 class ForeignNamesTest {
 
     @TempDir private Path directory;
@@ -94,7 +91,6 @@ class ForeignNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {"download.part", "before-release-7.part", "journal-old.part", "2026-01-01-7.part",
             "journal-007", "journal-1.bak", "2026-01-01T00-00-00-007", "2026-01-01T00-00-00-0", "locks"})
-    @FromTier(Tier.SOAK)
     void whatIsNotKaysIsNeitherReadNorRemoved(String name) throws IOException {
         Path foreign = Files.createDirectory(directory.resolve(name)).resolve("notes.txt");
         Files.writeString(foreign, "of somebody else");

@@ -26,16 +26,13 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.snapshot.Account.Open;
 import io.kay.snapshot.Account.Pay;
 
 /** A directory belongs to one system at a time, whatever happens to the lock file. */
-@Guards("storage")
 class LockTest {
 
     @TempDir private Path directory;
@@ -109,7 +106,7 @@ class LockTest {
 
     /** Two systems wrote into one directory, and the state of one of them was lost. */
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void whenAnotherSystemCameInThroughARemovedLockTheFirstWritesNoMore() throws IOException {
         Id<Account> ann;
         Silent disk = new Silent();
@@ -195,7 +192,7 @@ class LockTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     @EnabledOnOs(OS.LINUX)
     void aBackupFromInsideLetsNoOtherProcessInUntilTheSystemStops() throws Exception {
         try (Engine first = Bank.start(directory)) {
@@ -208,7 +205,7 @@ class LockTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void afterATakeoverTheFirstSystemAcknowledgesNothingAndDamagesNothing() throws Exception {
         Id<Account> ann;
         try (Engine first = committing().start()) {
@@ -308,7 +305,7 @@ class LockTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aThreadThatWasInterruptedCanStartASystem() throws IOException {
         Thread.currentThread().interrupt();
         try (Engine system = committing().start()) {

@@ -24,8 +24,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 
 /** A snapshot of 16 MB is restored under several memory limits. */
@@ -105,7 +104,7 @@ class MemoryFitTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 8, 17})
-    @FromTier(Tier.CI)
+    @Slow
     void startAndDryRunRefuseWithBothFiguresAndALimitThatWorks(long megabytes) {
         ActorSystemBuilder small = builder(megabytes).actorType(Photo.class);
 

@@ -23,8 +23,7 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.snapshot.Versions.Build;
 import io.kay.snapshot.Versions.BuildNew;
 import io.kay.snapshot.Versions.BuildOther;
@@ -38,7 +37,7 @@ import io.kay.snapshot.Versions.Other;
 import io.kay.snapshot.Versions.Wreck;
 
 /** A snapshot is restored by another version of the program that took it. */
-@FromTier(Tier.CI)
+@Slow
 class MigrationTest {
 
     private static final int CARS = 500;

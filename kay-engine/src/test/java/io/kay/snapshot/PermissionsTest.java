@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.snapshot.Account.Open;
 
 /** State is nobody else's business. */
@@ -28,7 +27,7 @@ class PermissionsTest {
     @TempDir private Path root;
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void nobodyButTheOwnerCanReadState() throws Exception {
         assumeTrue(root.getFileSystem().supportedFileAttributeViews().contains("posix"),
                 "The file system has no permissions");

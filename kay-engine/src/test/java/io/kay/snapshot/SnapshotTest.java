@@ -30,8 +30,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.snapshot.Account.Close;
 import io.kay.snapshot.Account.DepositAndWait;
@@ -46,7 +45,7 @@ import io.kay.snapshot.Account.PayIfGood;
 import io.kay.snapshot.Account.Teller;
 import io.kay.snapshot.Account.Wait;
 
-@FromTier(Tier.CI)
+@Slow
 class SnapshotTest {
 
     @TempDir private Path directory;

@@ -27,9 +27,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.snapshot.Mill.Build;
 import io.kay.snapshot.Mill.Grind;
@@ -38,8 +36,7 @@ import io.kay.snapshot.Mill.Jam;
 import io.kay.snapshot.Mill.Miller;
 
 /** A snapshot needs no pause in the work: workers come to it between two handlers, whatever is queued. */
-@FromTier(Tier.CI)
-@Guards({"main", "storage"})
+@Slow
 class SnapshotUnderLoadTest {
 
     private static final int MICROS = 5_000;
@@ -97,7 +94,6 @@ class SnapshotUnderLoadTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.SOAK)
     void aBacklogOfSlowMessagesDoesNotKeepASnapshotWaitingAndIsInIt(Backlog backlog) {
         long ground;
         try (Engine system = builder(PATIENCE).start()) {

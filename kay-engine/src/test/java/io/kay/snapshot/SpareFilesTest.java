@@ -17,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.memory.ChunkPart;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.FaultyDisk;
@@ -84,7 +83,7 @@ class SpareFilesTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theLastSnapshotOverwritesThem() throws IOException {
         prepareLastWhileAllChange();
         Path file = Disk.REAL.list(spare).getFirst();
@@ -99,7 +98,7 @@ class SpareFilesTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theLastSnapshotDoesWithoutThem() throws IOException {
         prepareLastWhileAllChange();
         Disk.REAL.deleteTree(spare);

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.stored.Keyed.Day;
 import io.kay.stored.Keyed.Kind;
@@ -32,7 +31,7 @@ import io.kay.stored.Keyed.Sensor;
 import io.kay.stored.Notebook.Content;
 
 /** What a released commit stored before {@code kill -9} opens whole, and the system goes on from it. */
-@FromTier(Tier.CI)
+@Slow
 class StoredDirectoriesTest {
 
     /** More than have died, so that their slots are used again. */

@@ -12,15 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Copies;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** Alarms, idle times, requests, answer handles and texts in a snapshot. */
-@FromTier(Tier.CI)
+@Slow
 class StoredTicketTest {
 
     private static final KeyAddress<Ticket> TICKET = new KeyAddress<>(Ticket.class, "one");

@@ -25,8 +25,7 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.start.StartNote;
 import io.kay.internal.storage.start.StuckNote;
@@ -36,7 +35,7 @@ import io.kay.test.ActorTestKit;
 
 /** Handlers that never return, or that end the process. */
 @Timeout(300)
-@FromTier(Tier.CI)
+@Slow
 class StuckTest {
 
     private static final Path STORED = Path.of("src", "test", "resources", "stored", "notes", "format-1");

@@ -22,8 +22,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.subscription.SubscriptionLostException.Reason;
 import io.kay.subscription.Subscriptions;
@@ -31,7 +30,7 @@ import io.kay.transaction.Transactions;
 import io.kay.transaction.Unique;
 
 /** A client subscribes while a transaction is open, and reads the state without its change. So it must hear of that. */
-@FromTier(Tier.CI)
+@Slow
 class BesideTransactionsTest {
 
     public record Status(String status) {}

@@ -11,14 +11,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.turn.UndoableCall;
 
 /** Shows that {@link SubscriptionRun} would notice if a rule of subscriptions were missing from the product. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "links"})
+@Slow
 public class PlantedSubscriptionFaultsTest {
 
     private static final int SEEDS = 100;

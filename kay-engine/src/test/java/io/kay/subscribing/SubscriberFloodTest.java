@@ -36,8 +36,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.Flood;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.guard.Heap;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
@@ -46,7 +45,7 @@ import io.kay.subscription.SubscriptionLostException.Reason;
 import io.kay.subscription.Subscriptions;
 
 /** Offers subscribers ten times their budget, which is more than the heap of the process that runs this. */
-@FromTier(Tier.CI)
+@Slow
 class SubscriberFloodTest {
 
     private static final long OFFERED = 10 * (Heap.MAX_BYTES / 8);

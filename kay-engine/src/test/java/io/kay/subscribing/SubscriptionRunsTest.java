@@ -6,18 +6,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Runs {@link SubscriptionRun}. */
-@FromTier(Tier.CI)
+@Slow
 class SubscriptionRunsTest {
 
     @Test
     void clientsThatResumeGetEachCommittedLineOnceAndRoomsKeepNoGhosts() {
         AtomicInteger losses = new AtomicInteger();
-        Seeds.of(SubscriptionRunsTest.class, 5, 10, 1000).forEach(seed -> losses.addAndGet(SubscriptionRun.run(seed)));
+        Seeds.of(SubscriptionRunsTest.class, 5, 10).forEach(seed -> losses.addAndGet(SubscriptionRun.run(seed)));
         assertThat(losses).as("subscriptions that were lost and resumed").hasPositiveValue();
     }
 }

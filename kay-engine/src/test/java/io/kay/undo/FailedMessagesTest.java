@@ -25,14 +25,13 @@ import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.parking.ParkedMessage;
 import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 
 /** What becomes of each kind of message whose handler fails, in virtual time. */
-@FromTier(Tier.CI)
+@Slow
 class FailedMessagesTest {
 
     private static final KeyAddress<Doer.Account> ACCOUNT = new KeyAddress<>(Doer.Account.class, "a");

@@ -22,9 +22,8 @@ import io.kay.engine.Engine;
 import io.kay.engine.UnknownActorTypeException;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** How a type gets its policy, and what the policy cannot be combined with. */
 class FailurePolicyTest {
@@ -88,7 +87,7 @@ class FailurePolicyTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void anOldJournalMustBeReplayedWithoutThePolicy() {
         Id<Doer> doer = Id.parse(KilledJournals.unpack("doer", directory).getFirst());
         SnapshotSettings snapshots = SnapshotSettings.in(directory);

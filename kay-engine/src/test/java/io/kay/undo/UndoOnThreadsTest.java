@@ -32,16 +32,13 @@ import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
 
 /** With real workers, where generated loops handle whole batches and cuts fall within turns. */
-@FromTier(Tier.CI)
-@Guards("main")
+@Slow
 class UndoOnThreadsTest {
 
     private final Stage stage = new Stage();
@@ -221,7 +218,6 @@ class UndoOnThreadsTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aTypeWithTooManyParkedMessagesPanicsAndLosesNone() {
         try (Engine system = builder.start()) {
             Id<Witness> witness = witness(system);

@@ -28,13 +28,10 @@ import io.kay.Timer;
 import io.kay.World;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** Each effect of a {@link World} is seen if its call succeeds, and leaves no trace however the call fails. */
-@Guards("main")
 class UndoneEffectsTest {
 
     private static final int STEP = 1;
@@ -225,7 +222,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.CI)
+    @Slow
     void theEffectOfACallThatSucceedsIsAsWithoutThePolicy(Effect effect) {
         assertThat(observe(FailurePolicy.UNDO, effect, Call.QUESTION, Ending.RETURNS)).isNotEqualTo(nothing())
                 .isEqualTo(observe(FailurePolicy.PANIC, effect, Call.QUESTION, Ending.RETURNS));
@@ -233,7 +230,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.SOAK)
+    @Slow
     void anEffectLeavesNoTraceHoweverItsCallEnds(Effect effect) {
         for (Ending ending : Ending.values()) {
             if (ending != Ending.RETURNS) {
@@ -245,7 +242,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.CI)
+    @Slow
     void eachKindOfCallIsUndone(Call call) {
         for (Effect effect : List.of(Effect.SEND_FULL_BLOCKS, Effect.ANSWER, Effect.REPLACE_A_NAMED_TIMER)) {
             for (Ending ending : List.of(Ending.THROWS, Ending.REFUSES)) {
@@ -258,7 +255,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.CI)
+    @Slow
     void noEffectOutlivesARefusalOrAPanicUnderThePolicyPanic(Effect effect) {
         assertThat(observe(FailurePolicy.PANIC, effect, Call.QUESTION, Ending.REFUSES)).isEqualTo(nothing());
         assertThat(observe(FailurePolicy.PANIC, effect, Call.QUESTION, Ending.THROWS)).isEqualTo(nothing());
@@ -266,7 +263,7 @@ class UndoneEffectsTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.CI)
+    @Slow
     void eachKindOfCallIsUndoneUnderThePolicyPanic(Call call) {
         for (Ending ending : List.of(Ending.THROWS, Ending.REFUSES)) {
             assertThat(observe(FailurePolicy.PANIC, Effect.SEND_FULL_BLOCKS, call, ending)).as(ending.name())

@@ -32,9 +32,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
@@ -231,7 +230,7 @@ class UndonePanicsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @FromTier(Tier.CI)
+    @Slow
     void aJournalIsReplayedAsItWasWrittenAndTheDefaultAppliesAfterwards(boolean commits) {
         Path crashed = directory.resolve("crashed");
         KilledJournals.unpack("purses-gave-too-much", crashed);

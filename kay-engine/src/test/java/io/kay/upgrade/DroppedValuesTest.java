@@ -24,8 +24,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.upgrade.Wallets.Annotated;
 import io.kay.upgrade.Wallets.Backfilled;
 import io.kay.upgrade.Wallets.Emptied;
@@ -197,7 +196,7 @@ class DroppedValuesTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void allElementsOfALargeListAreCounted() {
         Engine system = depot.start(committing(Ledger.class));
         system.send(new Ledger.Open(0), new Ledger.Fill(100_000));

@@ -37,9 +37,8 @@ import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.ClockProbe;
 import io.kay.upgrade.Parcels.First;
 import io.kay.upgrade.Parcels.Parcel.Lose;
@@ -151,7 +150,7 @@ class StoredMessagesTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.CI)
+    @Slow
     void aMessageIsConverted(Place place) {
         store(place);
 
@@ -160,7 +159,7 @@ class StoredMessagesTest {
         assertThat(depot.log.handled).isEqualTo(place.handled);
     }
 
-    @FromTier(Tier.CI)
+    @Slow
     @ParameterizedTest
     @EnumSource
     void aRefusalNamesThePlaceAndASettingThatHelpsAndChangesNothing(Place place) throws IOException {

@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Condition;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Operator;
@@ -25,7 +24,7 @@ import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 import io.kay.text.QueryText;
 
-@FromTier(Tier.CI)
+@Slow
 class TimesEntriesAndConstantsTests {
 
     @AutoClose private final ActorTestKit kit = ActorTestKit.of(Shelf.class).inOrder();

@@ -33,15 +33,14 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.parking.ParkedMessages;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 
 /** Panics and parked messages by cause, over HTTP. */
 @Timeout(600)
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
+@Slow
 class RepairTests {
 
     private static final String KAY = "/actuator/kay/";

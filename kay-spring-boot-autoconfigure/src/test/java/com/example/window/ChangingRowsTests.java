@@ -18,15 +18,12 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.domain.Window;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.repository.KayRepositories;
 import io.kay.test.ActorTestKit;
 
 /** Pages through 15,000 tickets in three domains, while others are born, die and change their rank. */
-@FromTier(Tier.SOAK)
-@Guards("queries")
+@Slow
 class ChangingRowsTests {
 
     private static final int ROWS = 15_000;

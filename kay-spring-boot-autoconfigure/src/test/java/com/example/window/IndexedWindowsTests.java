@@ -18,8 +18,7 @@ import org.springframework.data.domain.ScrollPosition;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.query.QuerySource;
 import io.kay.query.QuerySource.Provider;
@@ -28,7 +27,7 @@ import io.kay.repository.KayRepositories;
 import io.kay.test.ActorTestKit;
 
 /** A window does not tell how it was read, so the engine explains each scope that the repository has given it. */
-@FromTier(Tier.CI)
+@Slow
 class IndexedWindowsTests {
 
     @AutoClose private final ActorTestKit kit = ActorTestKit.of(Ticket.class).machines(2).inOrder();

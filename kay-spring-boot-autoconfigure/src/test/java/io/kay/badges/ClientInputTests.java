@@ -23,14 +23,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 
 /** Input that exceeds a limit or is no address, on each way in. Each such value contains a marker that must not spread. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class ClientInputTests {
 
     private static final String MARKER = "s3cret";

@@ -1,9 +1,8 @@
 package io.kay.badges;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.SOAK)
+@Slow
 class ClientInputWebFluxTests extends ClientInputTests {
 
     @Override

@@ -16,11 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Bodies of 100 MB, to a process with default settings that ends if its 256 MB of heap run out. */
-@FromTier(Tier.SOAK)
+@Slow
 class HugeBodyTests {
 
     private static final int PART = 1 << 16;

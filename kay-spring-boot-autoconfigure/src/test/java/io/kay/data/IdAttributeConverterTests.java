@@ -12,10 +12,9 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.city.Car;
 import io.kay.city.Road;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class IdAttributeConverterTests {
 
     private final Id<Car> car = new Id<>(Id.bits(0, 1, 17, 1));

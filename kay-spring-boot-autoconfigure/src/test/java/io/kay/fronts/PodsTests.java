@@ -37,17 +37,14 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 import io.kay.spring.boot.health.KayClusterHealthIndicator;
 
 /** Applications with {@code kay.cluster.domains} on one PostgreSQL. */
-@FromTier(Tier.CI)
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
-@Guards({"kay-cluster", "kay-jdbc"})
 class PodsTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
@@ -116,7 +113,6 @@ class PodsTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void threePodsShareTheDomainsAndLeaveThemToTheNext(@TempDir Path export, @TempDir Path raft) {
         String noWeb = "spring.main.web-application-type=none";
         ActorSystem first = start("kay.memory-limit=256MB");

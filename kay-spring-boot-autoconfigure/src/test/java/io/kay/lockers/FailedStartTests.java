@@ -29,14 +29,11 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import io.kay.ActorSystem;
 import io.kay.cluster.Cluster;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A process that never serves leaves the owner of the state alone, with all the beans that kay can make. */
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.SOAK)
-@Guards("kay-jdbc")
+@Slow
 class FailedStartTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

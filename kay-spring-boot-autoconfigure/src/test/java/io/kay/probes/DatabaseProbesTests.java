@@ -36,9 +36,7 @@ import io.kay.cluster.Cluster;
 import io.kay.commits.CommitException;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.jdbc.JdbcStore;
 import io.kay.query.Query;
 import io.kay.reactive.ReactiveActorSystem;
@@ -46,8 +44,7 @@ import io.kay.reactive.ReactiveActorSystem;
 /** Readiness, liveness and errors of applications that lose their PostgreSQL, or their claim in it. */
 @Testcontainers(disabledWithoutDocker = true)
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
-@Guards("kay-jdbc")
+@Slow
 class DatabaseProbesTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

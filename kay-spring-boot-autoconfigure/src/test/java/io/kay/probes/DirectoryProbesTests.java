@@ -20,12 +20,11 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 
 /** Readiness and liveness of systems without a database. */
-@FromTier(Tier.CI)
+@Slow
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It moves open files")
 class DirectoryProbesTests {
 

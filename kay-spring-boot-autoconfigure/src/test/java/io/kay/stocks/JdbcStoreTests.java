@@ -40,8 +40,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.jdbc.JdbcStore;
 import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -52,7 +51,7 @@ import io.kay.spring.boot.autoconfigure.metrics.KayMetricsAutoConfiguration;
 import io.kay.spring.boot.health.KayStoreHealthIndicator;
 
 /** One pod with {@code kay.store.type=jdbc}. */
-@FromTier(Tier.CI)
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
 @ExtendWith(OutputCaptureExtension.class)
 class JdbcStoreTests {

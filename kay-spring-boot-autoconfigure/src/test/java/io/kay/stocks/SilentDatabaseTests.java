@@ -46,11 +46,9 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Front;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Relay;
 import io.kay.fixtures.Relay.Fault;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.route.Fronts;
 import io.kay.link.DomainIdentity;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -58,11 +56,10 @@ import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 import io.kay.spring.boot.health.KayClusterHealthIndicator;
 
 /** A pod with a Hikari pool, behind a network that falls silent. */
-@FromTier(Tier.CI)
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
 @ExtendWith(OutputCaptureExtension.class)
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Guards("kay-jdbc")
 class SilentDatabaseTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
@@ -133,7 +130,6 @@ class SilentDatabaseTests {
 
     /** No connection or login from the time of the silence is ever answered. */
     @Test
-    @FromTier(Tier.SOAK)
     void aPodWhoseDatabaseIsSilentIsReadyOnlyWhileItIsAloneAndGoesOnByItself() throws IOException {
         try (Relay relay = relay(); var pod = startPod("a", url(relay))) {
             ActorSystem system = pod.getBean(ActorSystem.class);
@@ -160,7 +156,6 @@ class SilentDatabaseTests {
 
     /** The pod's own front would admit calls again within a moment, so the indicator is shown another one. */
     @Test
-    @FromTier(Tier.SOAK)
     void aPodIsDownUntilItAdmitsCallsAgain() {
         try (var pod = startPod("a", DATABASE.getJdbcUrl());
                 Front front = new ActorSystemBuilder().domain(new DomainIdentity(Fronts.FIRST, 0, 0, Map.of()))
@@ -182,7 +177,6 @@ class SilentDatabaseTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void oneLoginWithoutAnAnswerStopsNoLaterOneAlsoIfThePoolIsWrapped() throws IOException {
         try (Relay relay = relay(); HikariDataSource pool = pool(url(relay))) {
             AtomicBoolean struck = new AtomicBoolean();

@@ -53,8 +53,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayTracingAutoConfiguration;
 
@@ -73,7 +72,7 @@ class TracingTests {
     private record Line(String text, String user, String traceId) {}
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void oneTraceShowsRequestHandlersOnTwoMachinesAndTheAnswer(@TempDir Path directory) throws Exception {
         try (RunningCluster cluster = new RunningCluster(directory, "kay.packages=io.kay.traced",
                 "spring.main.sources=" + Shop.class.getName(), "kay.cluster.detection=1m", "kay.commits.enabled=true",
@@ -126,7 +125,7 @@ class TracingTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"kay.commits.enabled=false", "kay.commits.enabled=true"})
-    @FromTier(Tier.CI)
+    @Slow
     void contextsStayApartAndTheStateOpensWithoutTracing(String mode, @TempDir Path directory) {
         String[] stored = {mode, "kay.snapshot.directory=" + directory};
         tracing.withPropertyValues(stored).run(context -> {

@@ -44,8 +44,7 @@ import io.kay.Panic;
 import io.kay.PanicListener;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.observation.KayObservationContext;
 import io.kay.observation.KayObservationConvention;
 import io.kay.observation.ObservedActorSystem;
@@ -62,7 +61,7 @@ import io.kay.usercode.Patient.Sum;
 
 /** Makes happen what the second table in user-code.md says, cell by cell. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class SpringUserCodeTableTests {
 
     private static final Path DOCUMENT = Stream.of("..", ".")

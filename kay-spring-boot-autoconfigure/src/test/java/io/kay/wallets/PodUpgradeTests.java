@@ -26,9 +26,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.ActorSystem;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.start.StateLocation;
 import io.kay.jdbc.JdbcStore;
@@ -38,8 +36,7 @@ import io.kay.wallets.first.Wallet;
 
 /** Pods on PostgreSQL refuse a renamed field, and keep each domain's state from before it is dropped. */
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.SOAK)
-@Guards({"kay-cluster", "kay-jdbc"})
+@Slow
 class PodUpgradeTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

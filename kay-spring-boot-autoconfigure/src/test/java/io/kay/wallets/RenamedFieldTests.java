@@ -20,8 +20,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import io.kay.ActorSystem;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.wallets.first.Wallet;
 
@@ -72,7 +71,7 @@ class RenamedFieldTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theNamedFieldIsDroppedWithAWarningAndAnIdleSystemDeletesTheCopyInItsTime(CapturedOutput output) {
         Path copies = directory.resolve("before-upgrade");
         try (var _ = start("second", DISCARD, "kay.snapshot.keep-before-upgrade=1s")) {
@@ -85,7 +84,7 @@ class RenamedFieldTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aChoiceForAMigrationReachesTheEngine() {
         assertThatThrownBy(() -> start("first", "kay.snapshot.rerun-migrations=Wallet.open:all,Wallet.fill:some"))
                 .hasStackTraceContaining("rerunMigrations) contains 'Wallet.fill:some'");

@@ -17,14 +17,13 @@ import io.kay.Id;
 import io.kay.city.Car;
 import io.kay.city.City;
 import io.kay.city.Enter;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayReactiveAutoConfiguration;
 
-@FromTier(Tier.CI)
+@Slow
 class WatchedQueriesTests {
 
     private static final Duration PERIOD = Duration.ofMillis(1);

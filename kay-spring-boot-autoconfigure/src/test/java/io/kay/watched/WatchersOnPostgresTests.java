@@ -50,9 +50,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.DomainCallException;
 import io.kay.jdbc.JdbcConsensus;
 import io.kay.jdbc.JdbcStore;
@@ -66,8 +64,7 @@ import io.kay.watched.Scoreboard.Score;
 
 /** What watchers cost the database, and that they see only what it has. */
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.SOAK)
-@Guards("kay-jdbc")
+@Slow
 class WatchersOnPostgresTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

@@ -23,12 +23,11 @@ import io.kay.city.Car;
 import io.kay.city.Enter;
 import io.kay.city.Road;
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Ids in paths, parameters and bodies of requests to an application that does nothing about them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class IdRequestTests {
 
     private RunningCity city;

@@ -28,13 +28,12 @@ import org.springframework.web.servlet.function.ServerResponse;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.till.Till;
 
 /** The header {@code Idempotency-Key} in requests to a real server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class IdempotencyKeyTests {
 
     private static final String KEY = "8e03978e-40d5-43e8-bc93-6894a57f9324";

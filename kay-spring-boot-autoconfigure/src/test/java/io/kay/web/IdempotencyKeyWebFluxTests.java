@@ -5,11 +5,10 @@ import org.springframework.web.reactive.function.server.RouterFunction;
 import org.springframework.web.reactive.function.server.RouterFunctions;
 import org.springframework.web.reactive.function.server.ServerResponse;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.till.Till;
 
-@FromTier(Tier.CI)
+@Slow
 class IdempotencyKeyWebFluxTests extends IdempotencyKeyTests {
 
     @Override

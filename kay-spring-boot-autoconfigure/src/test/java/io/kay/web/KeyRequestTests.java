@@ -18,12 +18,11 @@ import io.kay.city.RunningCity;
 import io.kay.depot.Crate;
 import io.kay.depot.Device;
 import io.kay.depot.Shelf;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Keys in paths and parameters of requests to an application that does nothing about them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class KeyRequestTests {
 
     private RunningCity depot;

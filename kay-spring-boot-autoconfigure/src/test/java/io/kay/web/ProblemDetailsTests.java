@@ -38,12 +38,11 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What clients of an application get that does nothing about kay's exceptions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class ProblemDetailsTests {
 
     private RunningCity city;

@@ -1,9 +1,8 @@
 package io.kay.web;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class ProblemDetailsWebFluxTests extends ProblemDetailsTests {
 
     @Override

@@ -30,10 +30,9 @@ import io.kay.RefusedException;
 import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class WebMvcFutureJoinerTests {
 
     private static RunningCity city;

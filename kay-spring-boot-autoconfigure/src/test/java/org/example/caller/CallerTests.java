@@ -15,13 +15,12 @@ import io.kay.ActorSystem;
 import io.kay.KeyAddress;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayTracingAutoConfiguration;
 import io.kay.traced.Relay;
 
-@FromTier(Tier.CI)
+@Slow
 class CallerTests {
 
     private static final InheritableThreadLocal<String> inherited = new InheritableThreadLocal<>();

@@ -37,21 +37,19 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Clients on three pods follow rooms and resume, while pods are killed and replaced. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(1800)
 @ExtendWith(OneAtATime.class)
-@Guards({"links", "kay-cluster", "docs/out-of-kay.md"})
 class ChatPodsTests {
 
-    private static final int KILLS = Integer.getInteger("soak.kills", Tier.count(2, 2, 8));
+    private static final int KILLS = Integer.getInteger("soak.kills", Effort.count(2, 2));
     private static final int PODS = 3;
     private static final int DOMAINS = 3;
     private static final int ROOMS = 8;

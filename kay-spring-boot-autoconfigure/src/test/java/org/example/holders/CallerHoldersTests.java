@@ -26,12 +26,11 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import io.kay.ActorSystem;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
 /** A bean that the compiler cannot follow fails where it reads what only the caller's thread has. */
-@FromTier(Tier.CI)
+@Slow
 class CallerHoldersTests {
 
     @ActorType

@@ -25,18 +25,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Eight callers compete for the three loans of one member after the other, while pods are killed. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(1800)
 @ExtendWith(OneAtATime.class)
-@Guards({"transactions", "kay-cluster"})
 class LibraryPodsTests {
 
     private static final int DOMAINS = 6;

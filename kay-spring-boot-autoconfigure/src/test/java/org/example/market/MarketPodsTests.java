@@ -41,19 +41,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Transactions on three real pods with PostgreSQL. Clients repeat each request until it has an outcome, and keep their own books. */
-@FromTier(Tier.SOAK)
+@Slow
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
 @Timeout(2 * 3600)
 @ExtendWith(OneAtATime.class)
-@Guards({"transactions", "kay-cluster"})
 class MarketPodsTests {
 
     private static final int KILLS = Integer.getInteger("soak.kills", 2);

@@ -42,12 +42,10 @@ import io.kay.cluster.Cluster;
 import io.kay.cluster.ClusterDomain;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CommandServer;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -56,10 +54,9 @@ import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 import io.kay.value.GeneratedKey;
 
 /** Generated keys on real pods with PostgreSQL, which are killed while clients repeat their requests. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(1800)
 @ExtendWith(OneAtATime.class)
-@Guards({"transactions", "kay-cluster"})
 class TicketPodsTests {
 
     private static final int DOMAINS = 4;

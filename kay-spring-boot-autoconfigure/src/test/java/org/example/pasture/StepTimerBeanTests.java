@@ -20,13 +20,12 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.sim.StepTimer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
 /** A timer of steps as a bean, which exists before kay has started and until it has stopped. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(300)
 class StepTimerBeanTests {
 

@@ -27,8 +27,7 @@ import io.kay.Actors;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.observation.ObservedActorSystem;
 import io.kay.plain.Calls;
 import io.kay.reactive.ReactiveActorSystem;
@@ -39,7 +38,7 @@ import io.kay.spring.boot.autoconfigure.metrics.KayMetricsAutoConfiguration;
 import io.kay.subscription.SubscriptionLostException;
 
 /** Subscriptions through the beans of an application, with their properties and meters. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(300)
 class SubscriptionBeansTests {
 

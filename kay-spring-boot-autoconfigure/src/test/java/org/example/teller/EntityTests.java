@@ -34,11 +34,10 @@ import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.context.request.WebRequestInterceptor;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** JPA's changes within kay's transaction are written by a transaction of their own, or refused. */
-@FromTier(Tier.CI)
+@Slow
 @ParameterizedClass(name = "{0}, open in view: {1}")
 @CsvSource({"ANNOTATION, false", "ANNOTATION, true", "LAMBDA, false", "LAMBDA, true"})
 class EntityTests {

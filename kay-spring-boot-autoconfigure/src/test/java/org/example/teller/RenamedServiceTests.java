@@ -34,15 +34,14 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.transaction.Receipt;
 import io.kay.internal.turn.request.RequestHash;
 import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
 import io.kay.test.ActorTestKit;
 
 /** Each version of a service is the only one in its application, and all applications use one system. */
-@FromTier(Tier.CI)
+@Slow
 class RenamedServiceTests {
 
     private final ActorTestKit kay = ActorTestKit.of(Account.class)

@@ -24,11 +24,10 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** After a conflict, a transactional method runs again only if nobody can tell, or if it allows that. */
-@FromTier(Tier.CI)
+@Slow
 class RepeatedMethodTests {
 
     private final Bank bank = Bank.with(Bank.Sql.JDBC);

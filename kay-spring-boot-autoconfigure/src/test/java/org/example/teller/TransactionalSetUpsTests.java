@@ -37,14 +37,13 @@ import reactor.core.publisher.Mono;
 
 import io.kay.ActorSystem;
 import io.kay.annotation.RequestId;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
 import io.kay.transaction.Transactions;
 
 /** What cannot work is refused, and an application without kay's annotation stays as it is. */
-@FromTier(Tier.CI)
+@Slow
 class TransactionalSetUpsTests {
 
     private final ApplicationContextRunner runner =

@@ -50,13 +50,12 @@ import io.kay.Actors;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.engine.SystemTransactions;
 import io.kay.transaction.Transactions;
 
 /** The annotation and a lambda do the same, with and without Spring Boot's own transaction manager. */
-@FromTier(Tier.CI)
+@Slow
 @ParameterizedClass(name = "{0}")
 @EnumSource(Bank.Sql.class)
 class TransactionalTests {

@@ -46,8 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.ActorSystem;
 import io.kay.RefusedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.Imports;
 import io.kay.internal.row.form.Form;
 import io.kay.internal.row.form.JdkForms;
@@ -67,7 +66,7 @@ import io.kay.text.QueryText;
  * one instance for each sample, with that value in its field {@code item} and all samples in its {@code list}.
  * {@code -Dmatrix.types=Year|Seat} runs only the types that match.
  */
-@FromTier(Tier.CI)
+@Slow
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ValueMatrixTests {
 

@@ -33,14 +33,11 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.readme.StreamingApplication.Web;
 
 /** The guide's chat in a headless Chromium behind nginx. It leaves pictures in {@code target/screenshots}. */
-@FromTier(Tier.CI)
-@Guards({"links", "kay-spring-boot-autoconfigure", "docs/out-of-kay.md"})
+@Slow
 @Timeout(600)
 class ChatBehindNginxTest {
 
@@ -123,13 +120,11 @@ class ChatBehindNginxTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void soItDoesOnVirtualThreads() throws Exception {
         chat("virtual", Web.MVC, "--spring.threads.virtual.enabled=true");
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void soItDoesOnWebFlux() throws Exception {
         chat("webflux", Web.WEBFLUX);
     }

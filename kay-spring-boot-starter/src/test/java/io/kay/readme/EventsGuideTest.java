@@ -32,12 +32,11 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 
 import io.kay.ActorSystem;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** An application made of the examples of the guide to events, taken from the guide. */
-@FromTier(Tier.CI)
+@Slow
 class EventsGuideTest {
 
     private static final String APPLICATION = """

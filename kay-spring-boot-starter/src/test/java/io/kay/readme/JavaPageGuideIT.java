@@ -25,13 +25,10 @@ import org.teavm.tooling.TeaVMTargetType;
 import org.teavm.tooling.TeaVMTool;
 import org.teavm.vm.TeaVMOptimizationLevel;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The page of the guide whose actors are written in Java, compiled by TeaVM, in a headless Chromium. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "kay-processor", "kay-browser", "docs/browser.md", "docs/reference/browser.md"})
+@Slow
 class JavaPageGuideIT {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/browser.md");

@@ -15,11 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.Checkout;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The examples in the Javadoc are fragments. A frame gives each its surroundings, and so lists the main types. */
-@FromTier(Tier.CI)
+@Slow
 class JavadocExamplesTest {
 
     private static final Path FRAME = Path.of("src/test/resources/javadoc-examples.txt");

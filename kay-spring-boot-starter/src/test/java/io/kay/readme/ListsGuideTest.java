@@ -15,11 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Runs the blog of {@code docs/queries.md}, with their indexes and without. */
-@FromTier(Tier.CI)
+@Slow
 @ExtendWith(OutputCaptureExtension.class)
 class ListsGuideTest {
 

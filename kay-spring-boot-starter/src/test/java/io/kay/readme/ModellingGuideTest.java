@@ -46,13 +46,12 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.plain.Calls;
 
 /** The application to which the guide to modelling links. Each test has its own sections and customers. */
-@FromTier(Tier.CI)
+@Slow
 class ModellingGuideTest {
 
     private static final Path SOURCES = Path.of("src/test/resources/box-office");

@@ -10,13 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The advice on modules, taken from the guide. It needs the packaged jars, whose manifests name their modules. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "docs/troubleshooting.md"})
+@Slow
 class ModulesGuideIT {
 
     private static final String OPENS = "opens com.example to io.kay.engine;";

@@ -28,13 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The packaged jars work on the class path, on the module path, and spread over both. */
-@FromTier(Tier.CI)
-@Guards({"main", "kay-spring-boot-autoconfigure"})
+@Slow
 class ModulesIT {
 
     private static final String ENGINE = Programs.path(Programs.engine());
@@ -85,7 +82,6 @@ class ModulesIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void allRunsOnTheClassPath() throws Exception {
         String path = join(ENGINE, LOGGING, others());
         compileTour("-sourcepath", "", "-cp", path);
@@ -94,7 +90,6 @@ class ModulesIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void allRunsOnTheModulePath() throws Exception {
         String path = join(ENGINE, LOGGING, others());
         Path descriptor = Files.writeString(folder.resolve("module-info.java"), """
@@ -114,7 +109,6 @@ class ModulesIT {
     /** As Maven runs the tests of an application whose module requires the engine. */
     @ParameterizedTest
     @ValueSource(strings = {"kit", "cluster"})
-    @FromTier(Tier.SOAK)
     void aJarOnTheClassPathUsesTheEngineOnTheModulePath(String part) throws Exception {
         String others = others();
         compileTour("-sourcepath", "", "-p",
@@ -126,7 +120,6 @@ class ModulesIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void springOnTheClassPathUsesTheEngineOnTheModulePath() throws Exception {
         Documentation.compile(Documentation.blocks(Documentation.root().resolve("docs/broadcasts.md"), "java"), folder);
 

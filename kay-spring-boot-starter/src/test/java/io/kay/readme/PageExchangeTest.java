@@ -10,11 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.WebDriver;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** All that a page and a server say to each other, in a headless Chromium. */
-@FromTier(Tier.CI)
+@Slow
 class PageExchangeTest {
 
     private static final String TOWER =

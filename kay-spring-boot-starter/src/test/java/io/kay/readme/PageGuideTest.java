@@ -12,13 +12,10 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.JavascriptExecutor;
 import org.openqa.selenium.WebDriver;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The page of the guide in a headless Chromium, taken from the guide. */
-@FromTier(Tier.SOAK)
-@Guards({"kay-browser", "kay-gateway", "docs/browser.md"})
+@Slow
 class PageGuideTest {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/browser.md");

@@ -19,13 +19,10 @@ import org.openqa.selenium.WebDriver;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A page stays open in a headless Chromium while its server is upgraded to a build with other messages. */
-@FromTier(Tier.SOAK)
-@Guards({"kay-processor", "kay-browser", "kay-gateway"})
+@Slow
 class PageUpgradeTest {
 
     private static final String SHOP = """

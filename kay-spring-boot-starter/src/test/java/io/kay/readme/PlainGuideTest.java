@@ -28,13 +28,12 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.client.RestClient;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 import io.kay.transaction.Transactions;
 
 /** The guide's plain classes and properties in a web application, together with the other modules. */
-@FromTier(Tier.CI)
+@Slow
 class PlainGuideTest {
 
     private static final String REPOSITORY = """

@@ -23,12 +23,11 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The million sensors of the guide to broadcasts. {@code TutorialIT} runs the README's service. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class QuickStartTest {
 
     private static final Path GUIDE = Documentation.root().resolve("docs/broadcasts.md");

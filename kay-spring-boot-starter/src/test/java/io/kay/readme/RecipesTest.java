@@ -42,14 +42,11 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An application made of the recipes of the guide, taken from the guide. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
-@Guards({"kay-spring-boot-autoconfigure", "docs/out-of-kay.md"})
+@Slow
 class RecipesTest {
 
     private static final String APPLICATION = """

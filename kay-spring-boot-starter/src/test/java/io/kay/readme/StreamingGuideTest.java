@@ -22,12 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.readme.StreamingApplication.Web;
 
 /** The chat and the agent of the guide, over HTTP. Spring MVC is the harder case, as it sees no client leave. */
-@FromTier(Tier.CI)
+@Slow
 class StreamingGuideTest {
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

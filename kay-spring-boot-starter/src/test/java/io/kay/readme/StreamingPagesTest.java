@@ -22,14 +22,11 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.readme.StreamingApplication.Web;
 
 /** The pages of the guide to streaming, in a headless Chromium. It leaves pictures in {@code target/screenshots}. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "kay-spring-boot-autoconfigure", "kay-events", "docs/out-of-kay.md"})
+@Slow
 class StreamingPagesTest {
 
     private static final String MARKUP = "<b>Grüße</b> <img src=x>";

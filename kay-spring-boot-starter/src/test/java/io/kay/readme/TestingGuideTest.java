@@ -14,14 +14,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestFailure;
 
 /** The test that the guide shows, taken from the guide. */
-@FromTier(Tier.CI)
-@Guards({"kay-test", "kay-spring-boot-starter-test", "docs/testing.md"})
+@Slow
 class TestingGuideTest {
 
     private static final String SENDS = "world.send(Buyer.class, customer, buyer -> buyer.parcel(item));";
@@ -30,13 +27,11 @@ class TestingGuideTest {
     @TempDir Path folder;
 
     @Test
-    @FromTier(Tier.SOAK)
     void theTestOfTheGuidePasses() throws Exception {
         run(guide(), "ShopTest", "aBuyerOrdersAndTheShopSends");
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void theTestOfSeveralMachinesPasses() throws Exception {
         runFragment(1);
     }

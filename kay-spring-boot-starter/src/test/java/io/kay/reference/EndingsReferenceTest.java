@@ -7,11 +7,10 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The table of endings is an excerpt of the one that the engine's {@code EndingsTest} observes. */
-@FromTier(Tier.CI)
+@Slow
 class EndingsReferenceTest {
 
     private static final List<String> CALLS = List.of("question", "question to all", "message", "sent question",

@@ -26,7 +26,7 @@ final class GeneratedPage {
 
     private static final String WRITE = "kay.reference.write";
     private static final String COMMAND = "./mvnw test -pl kay-spring-boot-starter -am -Dtest='*ReferenceTest'"
-            + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest.tier=ci -D" + WRITE + "=true";
+            + " -Dsurefire.failIfNoSpecifiedTests=false -D" + WRITE + "=true";
     private static final Pattern START = Pattern.compile("<!-- generated: (.+) -->\n");
     private static final String END = "<!-- end -->";
 

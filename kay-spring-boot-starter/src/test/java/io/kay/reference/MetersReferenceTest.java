@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.observation.DefaultKayObservationConvention;
 import io.kay.observation.KayObservationDocumentation;
 
@@ -41,7 +40,7 @@ class MetersReferenceTest {
 
     @Test
     @Order(1) // it may rewrite the page
-    @FromTier(Tier.CI)
+    @Slow
     void thePageIsWhatTheRegistriesGive(@TempDir Path folder) throws IOException, ClassNotFoundException {
         Map<String, List<Meter>> meters = MeteredApplications.meters(folder)
                 .stream()
@@ -54,7 +53,7 @@ class MetersReferenceTest {
                 same -> same.getFirst().getId().getName(), MetersReferenceTest::cells);
     }
 
-    /** For the quick tier, which starts no cluster. */
+    /** For the quick tests, which start no cluster. */
     @Test
     void eachMeterOfTheSourcesHasARow() {
         assertThat(Sources.find(List.of(page.text()), "(?m)^\\| `(kay\\.[\\w.]+)` \\| (?:gauge|counter|timer)"))

@@ -22,11 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The alert rules and the dashboard. */
-@FromTier(Tier.CI)
+@Slow
 class MonitoringFilesTest {
 
     private static final Path FILES = Path.of("../monitoring");

@@ -23,12 +23,11 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.test.util.ReflectionTestUtils;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Generates {@code docs/reference/routes.md} from the comments of the routes, and checks them against the dispatch. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class RoutesReferenceTest {
 
     private static final String KAY = "kay";

@@ -24,13 +24,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.ClassUtils;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.release.AnnotationCell.Mark;
 import io.kay.release.AnnotationCell.Place;
 
 /** No annotation of kay is ignored in silence, wherever Java allows it. {@code table.txt} says what happens instead. */
-@FromTier(Tier.CI)
+@Slow
 class AnnotationPlacesTests {
 
     private static final Path FOLDER = Path.of("src/test/resources/annotations");

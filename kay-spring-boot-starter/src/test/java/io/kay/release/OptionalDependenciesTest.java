@@ -27,15 +27,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * No class needs an optional library outside its guard. The test begins at the classes that Spring finds in each jar,
  * and follows their references. A guard on the way, such as {@code @ConditionalOnClass}, allows its library for all that
  * lies behind it. {@code optional-dependencies.yml} has the libraries, and the guards that bytecode does not show.
  */
-@FromTier(Tier.CI)
+@Slow
 class OptionalDependenciesTest {
 
     private final Map<String, Map<String, List<String>>> rules =

@@ -14,11 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What Maven Central asks of a pom, and what users expect of the artefacts together. */
-@FromTier(Tier.CI)
+@Slow
 class PomsTest {
 
     private static final Pom BOM = Pom.of("modules/kay-bom");

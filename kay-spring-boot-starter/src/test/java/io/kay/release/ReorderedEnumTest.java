@@ -15,11 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.dispatch.StaleDefinitionException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Gradle compiles nothing but the enum after such a change in a library. */
-@FromTier(Tier.CI)
+@Slow
 class ReorderedEnumTest {
 
     @TempDir private Path folder;

@@ -12,11 +12,10 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A new name that another imported package has too would break programs with star imports. */
-@FromTier(Tier.CI)
+@Slow
 class StarImportsTest {
 
     @TempDir Path folder;

@@ -18,15 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.release.Release;
 
 /**
  * Each {@link SetUp} writes, is killed and reads, with only the dependencies that its page names. The other tests cannot
  * show that, as their class paths have all optional libraries. One run of Maven builds all the projects.
  */
-@FromTier(Tier.CI)
+@Slow
 @EnabledOnOs(OS.LINUX)
 class SetUpsIT {
 

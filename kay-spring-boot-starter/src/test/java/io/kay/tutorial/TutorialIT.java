@@ -16,11 +16,10 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Follows the README and the tutorial from an empty folder. */
-@FromTier(Tier.CI)
+@Slow
 @EnabledOnOs(OS.LINUX)
 class TutorialIT {
 

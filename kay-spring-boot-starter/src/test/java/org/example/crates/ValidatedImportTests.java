@@ -16,13 +16,12 @@ import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.ImportResult;
 import io.kay.imports.Imports;
 
 /** An import meets the constraints of the state, and the bounds of lists. */
-@FromTier(Tier.CI)
+@Slow
 class ValidatedImportTests {
 
     @ActorType

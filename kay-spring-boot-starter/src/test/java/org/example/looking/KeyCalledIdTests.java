@@ -17,8 +17,7 @@ import io.kay.Id;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.repository.KayRepository;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.transaction.Unique;
@@ -26,7 +25,7 @@ import io.kay.value.GeneratedKey;
 
 /** Where the key is called {@code id}, that name means the key. */
 @KayTest
-@FromTier(Tier.CI)
+@Slow
 class KeyCalledIdTests {
 
     public abstract static class Entity {

@@ -19,8 +19,7 @@ import io.kay.Id;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Query;
@@ -29,7 +28,7 @@ import io.kay.spring.boot.test.KayTest;
 
 /** All ways of looking at instances treat a projection or a key alike. */
 @KayTest
-@FromTier(Tier.CI)
+@Slow
 class LookingTests {
 
     @SpringBootApplication

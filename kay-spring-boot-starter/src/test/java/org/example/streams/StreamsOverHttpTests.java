@@ -46,11 +46,10 @@ import reactor.core.publisher.Flux;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What clients see of streams, on each kind of server. */
-@FromTier(Tier.CI)
+@Slow
 @ParameterizedClass
 @EnumSource(StreamsOverHttpTests.Server.class)
 @Timeout(120) // else it would wait for an event that never comes

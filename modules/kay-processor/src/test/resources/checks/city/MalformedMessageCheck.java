@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 
 import com.sun.management.ThreadMXBean;
 import io.kay.Id;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
 import io.kay.internal.message.BlockCheck;
 import io.kay.internal.message.MalformedMessageException;
 import io.kay.internal.message.MessageCodec;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class MalformedMessageCheck {
 
     private static final int SAMPLES = 100;
-    private static final int MUTATIONS = Tier.count(50_000, 200_000, 1_000_000);
+    private static final int MUTATIONS = Effort.count(50_000, 200_000);
     private static final int CAPACITY = 1 << 16;
     /** Objects of nested records and empty lists take this many times their bytes in a message, and less. */
     private static final int HEAP_PER_BYTE = 64;

@@ -26,12 +26,11 @@ import io.kay.demo.map.GeneratedCity;
 import io.kay.demo.map.Routes;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** A border between two districts, both in one system, whose clock only the tests move. */
-@FromTier(Tier.SOAK)
+@Slow
 class BorderTest {
 
     private static final long WEST = 1;

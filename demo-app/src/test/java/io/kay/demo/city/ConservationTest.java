@@ -13,13 +13,12 @@ import org.springframework.beans.factory.annotation.Autowired;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.demo.CityTest;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.runs.Run;
 import io.kay.runs.Runs;
 
 @CityTest
-@FromTier(Tier.SOAK)
+@Slow
 class ConservationTest {
 
     @Autowired private Census census;

@@ -17,13 +17,12 @@ import io.kay.demo.map.Squares;
 import io.kay.dispatch.Dependencies;
 import io.kay.domain.DomainListener;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.route.GuestType;
 
 /** One tile, and visitors whose pages are not there: what they would get becomes dead letters. */
-@FromTier(Tier.CI)
+@Slow
 class TileTest {
 
     private static final int PAGE = 8192;

@@ -26,12 +26,11 @@ import io.kay.demo.map.Routes;
 import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Cars, buses and roads without Spring, without a ticker: time passes when a test says so. */
-@FromTier(Tier.SOAK)
+@Slow
 class TrafficTest {
 
     private final CityMap map = GeneratedCity.of(1);

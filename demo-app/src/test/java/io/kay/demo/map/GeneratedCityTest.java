@@ -9,14 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 class GeneratedCityTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 99, -7})
-    @FromTier(Tier.SOAK)
+    @Slow
     void everyJunctionIsReachedFromEveryOther(long seed) {
         CityMap city = GeneratedCity.of(seed);
 
@@ -26,7 +25,7 @@ class GeneratedCityTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 99, -7})
-    @FromTier(Tier.SOAK)
+    @Slow
     void aCityHasThousandsOfRoadsOfAllClasses(long seed) {
         CityMap city = GeneratedCity.of(seed);
 
@@ -37,14 +36,14 @@ class GeneratedCityTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void oneSeedMakesOneCity() {
         assertThat(outline(GeneratedCity.of(5))).isEqualTo(outline(GeneratedCity.of(5)));
         assertThat(outline(GeneratedCity.of(5))).isNotEqualTo(outline(GeneratedCity.of(6)));
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void roadsBeginAndEndAtTheirJunctions() {
         CityMap city = GeneratedCity.of(3);
         Point[] places = new Point[city.junctions()];

@@ -30,12 +30,11 @@ import tools.jackson.databind.module.SimpleModule;
 
 import io.kay.demo.Client;
 import io.kay.demo.IdleReaders;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"city.cars=100000", "city.buses=10", "city.ticks-per-second=5", "kay.ask.timeout=3m"})
-@FromTier(Tier.SOAK)
+@Slow
 class CarStreamTest {
 
     @Autowired private MeterRegistry meters;

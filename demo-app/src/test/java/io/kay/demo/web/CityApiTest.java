@@ -22,11 +22,10 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import io.kay.demo.CityTest;
 import io.kay.demo.Client;
 import io.kay.demo.Client.Answer;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 @CityTest
-@FromTier(Tier.CI)
+@Slow
 class CityApiTest {
 
     private static final String EVERYWHERE = "west=-9999&south=-9999&east=9999&north=9999";

@@ -17,14 +17,13 @@ import io.kay.demo.Client.Answer;
 import io.kay.demo.OwnCity;
 import io.kay.demo.city.Car;
 import io.kay.demo.city.RoadUser;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.WatchedMessage;
 import io.kay.internal.turn.Watch;
 
 /** A car crashes in a running city. The city, all cars or that car are paused; then the city resumes. */
-@FromTier(Tier.SOAK)
+@Slow
 class PanicTest {
 
     private static OwnCity city(PanicScope scope) {

@@ -29,17 +29,16 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.FieldChange;
 import io.kay.inspect.InstanceWatch;
 
 /** Compares fields and staging with plain objects. On threads, as a simulation calls handlers one row at a time. */
-@FromTier(Tier.CI)
+@Slow
 class BufferedRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(BufferedRunsTest.class, 3, 15, 1_000);
+    private static final Seeds SEEDS = Seeds.of(BufferedRunsTest.class, 3, 15);
 
     static {
         System.setProperty("org.slf4j.simpleLogger.log.io.kay.Panic", "off");

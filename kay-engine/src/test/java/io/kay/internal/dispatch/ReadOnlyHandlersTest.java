@@ -26,8 +26,7 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 class ReadOnlyHandlersTest {
 
@@ -65,7 +64,7 @@ class ReadOnlyHandlersTest {
         }
     }
 
-    @FromTier(Tier.CI)
+    @Slow
     @ParameterizedTest(name = "commits: {0}")
     @ValueSource(booleans = {false, true})
     void aWriteThatTheProcessorDidNotSeeIsStored(boolean commits) {

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 class SpellingTest {
 
@@ -32,7 +31,7 @@ class SpellingTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aCanonicalFormIsValidAndItsOwnAndThatOfOtherForms() {
         for (Spelling rule : Spelling.values()) {
             List<String> unstable = IntStream.range(0, 0x20000)

@@ -36,8 +36,7 @@ import io.kay.World;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Order;
 import io.kay.query.Query;
 import io.kay.reactive.ReactiveActorSystem;
@@ -49,7 +48,7 @@ import io.kay.test.ActorTestKit;
  * value and what to use. A new parameter must be added here.
  */
 @Timeout(60)
-@FromTier(Tier.CI)
+@Slow
 class DurationParametersTest {
 
     private static final List<Duration> EDGES = List.of(Duration.ofSeconds(Long.MIN_VALUE), Duration.ofSeconds(-1),

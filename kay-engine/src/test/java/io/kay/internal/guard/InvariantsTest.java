@@ -17,7 +17,7 @@ class InvariantsTest {
     void aBrokenInvariantFailsItsSeedAlthoughTheErrorIsCaught() {
         Block overread = new Block(MemorySegment.ofArray(new byte[32]));
         overread.readOffset(16);
-        Seeds seeds = Seeds.of(InvariantsTest.class, 1, 1, 1);
+        Seeds seeds = Seeds.of(InvariantsTest.class, 1, 1);
 
         assertThatThrownBy(() -> seeds.forEach(_ -> UserCode.call(() -> RetainedBlock.own(overread))))
                 .hasRootCauseMessage("Broken invariant: reading ends with the last message");

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.annotation.ActorTrait;
 import io.kay.failure.Refusal;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.message.LateAnswer;
 import io.kay.internal.message.MessageCodec;
 import io.kay.internal.reply.Throttled;
@@ -31,7 +30,7 @@ class StoredNameTest {
 
     /** Traits and refusals are stored under the names of their classes, so they must not move at all. */
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void eachMessageTraitAndRefusalOfTheEngineHasTheNameThatIsStored() {
         JavaClasses engine = new ClassFileImporter().importPath("target/classes");
 

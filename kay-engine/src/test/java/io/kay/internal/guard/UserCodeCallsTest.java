@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.MergingQuestion;
 import io.kay.PanicListener;
 import io.kay.dispatch.Dependencies;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
@@ -33,7 +32,7 @@ import io.kay.test.ActorTestKit;
  * says whose code that is; a new one fails the test until somebody has thought about what happens if it misbehaves, and
  * added it here and to user-code.md.
  */
-@FromTier(Tier.CI)
+@Slow
 class UserCodeCallsTest {
 
     private static final String LIST = "/user-code-calls.txt";

@@ -49,9 +49,9 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.guard.Culprit.Accompany;
@@ -419,7 +419,7 @@ class UserCodeTableTest {
 
     @ParameterizedTest(name = "{0}: {1} is {2}")
     @MethodSource("cells")
-    @FromTier(Tier.CI)
+    @Slow
     void codeThatMisbehavesAffectsNobodyElse(String name, Misbehaviour misbehaviour, String outcome) throws Exception {
         Place place = Objects.requireNonNull(PLACES.get(name));
         if (outcome.equals("exits")) {
@@ -478,7 +478,7 @@ class UserCodeTableTest {
     }
 
     private void checkExit(String name) throws Exception {
-        Seeds.assumePicked(Tier.choose(5, 5, 1), name);
+        Seeds.assumePicked(Effort.stride(5, 5), name);
         Path output = folder.resolve("output.txt");
         Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx128m",
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),

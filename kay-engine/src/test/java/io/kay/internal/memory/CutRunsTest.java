@@ -12,14 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** In all other seeded runs, an assertion of {@link Chunks} compares each saved chunk with its checksum at the cut. */
 class CutRunsTest {
 
-    private static final Seeds SEEDS = Seeds.of(CutRunsTest.class, 8, 40, 2000);
+    private static final Seeds SEEDS = Seeds.of(CutRunsTest.class, 8, 40);
 
     @Test
     void eachChunkIsSavedAsItWasAtTheCut() {
@@ -31,7 +30,7 @@ class CutRunsTest {
             "internal.memory.Chunks#image, forgetReplaced, false",
             "internal.memory.InstanceStore#spawn, touchUnmarked, false",
             "internal.memory.SizeClass, touchHeader, false"})
-    @FromTier(Tier.CI)
+    @Slow
     void aPlantedFaultIsFound(String caller, String leftOut, boolean assertions) throws ReflectiveOperationException {
         FaultyClasses classes = new FaultyClasses("io.kay.", List.of(new Change(caller, leftOut, "")));
         classes.setDefaultAssertionStatus(assertions);

@@ -12,9 +12,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Processes that spawn and end instances, take snapshots or fail to, die at any moment and go on from the newest
@@ -22,7 +21,7 @@ import io.kay.fixtures.Tier;
  */
 class GivenIdsTest {
 
-    private static final Seeds SEEDS = Seeds.of(GivenIdsTest.class, 300, 500, 500);
+    private static final Seeds SEEDS = Seeds.of(GivenIdsTest.class, 300, 500);
     /** Snapshots and starts in one history. */
     private static final int EVENTS = 40;
 
@@ -188,7 +187,7 @@ class GivenIdsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void noIdIsGivenToTwoInstancesWhateverBecomesOfTheProcess() {
         SEEDS.forEach(seed -> new World(new Random(seed)).live());
     }

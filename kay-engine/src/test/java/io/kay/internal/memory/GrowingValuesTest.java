@@ -15,10 +15,8 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Excerpt;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowIntList;
 import io.kay.internal.row.RowLongList;
@@ -29,11 +27,10 @@ import io.kay.internal.row.StateLayout;
 import io.kay.internal.row.StateReader;
 import io.kay.internal.row.Tails;
 
-@FromTier(Tier.CI)
-@Guards("main")
+@Slow
 class GrowingValuesTest {
 
-    private static final Seeds SEEDS = Seeds.of(GrowingValuesTest.class, 20, 30, 300);
+    private static final Seeds SEEDS = Seeds.of(GrowingValuesTest.class, 20, 30);
     private static final int INTS = 8;
     private static final int LONGS = 16;
     private static final int TEXT = 24;
@@ -229,7 +226,6 @@ class GrowingValuesTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void memoryOfListsThatGrewComesBackWhenTheyShrink() {
         int instances = 1_000_000;
         int entries = 100;

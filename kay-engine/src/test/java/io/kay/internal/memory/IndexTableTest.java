@@ -11,9 +11,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class IndexTableTest {
@@ -22,9 +21,9 @@ class IndexTableTest {
     private final IndexTable table = new IndexTable(storage);
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void itFindsWhatAListOfHashesHas() {
-        Seeds.of(IndexTableTest.class, 3, 10, 100).forEach(seed -> {
+        Seeds.of(IndexTableTest.class, 3, 10).forEach(seed -> {
             Random random = new Random(seed);
             int[] hashes = random.ints(1 + random.nextInt(300)).map(hash -> hash << random.nextInt(8)).toArray();
             List<Integer> model = new ArrayList<>();

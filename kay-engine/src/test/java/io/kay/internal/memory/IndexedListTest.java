@@ -8,15 +8,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowLongList;
 import io.kay.internal.row.StateField;
 import io.kay.internal.row.StateLayout;
 
 /** The index of a list with pages drops its elements in short steps. */
-@FromTier(Tier.CI)
+@Slow
 class IndexedListTest {
 
     private static final StateField LIST = StateField.of("list", FieldKind.LONG_LIST, 8);

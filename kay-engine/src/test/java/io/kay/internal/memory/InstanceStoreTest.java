@@ -16,14 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.StateField;
 import io.kay.internal.row.StateLayout;
 
-@FromTier(Tier.CI)
+@Slow
 class InstanceStoreTest {
 
     private static final StateLayout LAYOUT = new StateLayout(

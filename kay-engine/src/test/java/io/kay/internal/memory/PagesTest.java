@@ -11,9 +11,8 @@ import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.row.ElementChanges;
 import io.kay.internal.row.FieldAccess;
 import io.kay.internal.row.FieldKind;
@@ -29,10 +28,10 @@ import io.kay.internal.row.StoredCollection;
 import io.kay.internal.row.Tails;
 
 /** Changes large lists at random, and compares all that reads their bytes with a list on the heap. */
-@FromTier(Tier.CI)
+@Slow
 class PagesTest {
 
-    private static final Seeds SEEDS = Seeds.of(PagesTest.class, 4, 8, 200);
+    private static final Seeds SEEDS = Seeds.of(PagesTest.class, 4, 8);
     private static final StateField NUMBERS = StateField.of("list", FieldKind.LONG_LIST, 8);
     private static final StateField TEXTS = StateField.texts("list", FieldKind.TEXT_LIST, 8);
 

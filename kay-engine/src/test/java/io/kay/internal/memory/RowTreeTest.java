@@ -16,11 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class RowTreeTest {
 
     @AutoClose private final ChunkStorage storage = new ChunkStorage();
@@ -32,7 +31,7 @@ class RowTreeTest {
 
     @Test
     void itHasTheOrderOfASortedListWhileItGrowsAndShrinks() {
-        Seeds.of(RowTreeTest.class, 3, 10, 200).forEach(seed -> {
+        Seeds.of(RowTreeTest.class, 3, 10).forEach(seed -> {
             Random random = new Random(seed);
             long[] keys = LongStream
                     .concat(LongStream.of(Long.MAX_VALUE, Long.MIN_VALUE, 0, 1), random.longs(1 << random.nextInt(12)))

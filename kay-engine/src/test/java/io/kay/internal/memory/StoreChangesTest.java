@@ -11,9 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.commit.CommitOutput;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
@@ -24,7 +23,7 @@ import io.kay.internal.row.StateLayout;
 
 class StoreChangesTest {
 
-    private static final Seeds SEEDS = Seeds.of(StoreChangesTest.class, 8, 16, 1000);
+    private static final Seeds SEEDS = Seeds.of(StoreChangesTest.class, 8, 16);
     private static final int LIST = 8;
     private static final int FIRST = 16;
     private static final int STRIDE = 40;
@@ -82,7 +81,7 @@ class StoreChangesTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aReplicaFollowsAnyBytesWhileChunksComeAndGo() {
         SEEDS.forEach(seed -> {
             Random random = new Random(seed);

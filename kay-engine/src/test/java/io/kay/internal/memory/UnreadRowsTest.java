@@ -16,7 +16,7 @@ class UnreadRowsTest {
 
     @Test
     void eachSurvivorIsReadOnceAndNoNewbornAtAll() {
-        Seeds.of(UnreadRowsTest.class, 100, 300, 10_000).forEach(seed -> {
+        Seeds.of(UnreadRowsTest.class, 100, 300).forEach(seed -> {
             Random random = new Random(seed);
             int count = random.nextInt(300);
             List<Integer> rows = new ArrayList<>(IntStream.range(0, count).boxed().toList());

@@ -22,9 +22,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.FieldChange;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.InstanceWatch;
@@ -38,8 +36,7 @@ import io.kay.internal.panic.Hoard.Spoil;
 import io.kay.internal.panic.Hoard.Sum;
 
 /** Instances that hold much are looked at, and panic, at the cost of what is shown. */
-@FromTier(Tier.SOAK)
-@Guards("main")
+@Slow
 class LargeStateTest {
 
     private static final int COINS = 100_000;

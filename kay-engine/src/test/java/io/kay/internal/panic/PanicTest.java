@@ -26,12 +26,11 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
-@FromTier(Tier.CI)
+@Slow
 class PanicTest {
 
     private final Diary.Mood mood = new Diary.Mood();

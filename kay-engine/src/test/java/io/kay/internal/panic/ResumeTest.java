@@ -24,12 +24,11 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** A resume says when it is over, refuses nobody any more from its call on, and may be about many panics. */
-@FromTier(Tier.CI)
+@Slow
 class ResumeTest {
 
     private static final int TIMES = 200;

@@ -27,16 +27,15 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.panic.Centipede.Step;
 import io.kay.internal.panic.Chameleon.Answer;
 import io.kay.internal.panic.Chameleon.Change;
 import io.kay.internal.panic.Chameleon.Hatch;
 
 /** The state before a handler is known after it threw, whatever it wrote. */
-@FromTier(Tier.CI)
+@Slow
 class StateBeforePanicTest {
 
     private static final int ROUNDS = 200;

@@ -23,16 +23,15 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.panic.Fussy;
 import io.kay.panic.Fussy.Add;
 import io.kay.panic.Fussy.Checked;
 import io.kay.panic.Fussy.Sum;
 
 /** A message whose class refuses it by the time it is read is kept as bytes, and harms nobody but its recipient. */
-@FromTier(Tier.CI)
+@Slow
 class UnreadableMessageTest {
 
     @TempDir private Path directory;

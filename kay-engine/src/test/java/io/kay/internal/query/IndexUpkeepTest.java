@@ -17,15 +17,14 @@ import io.kay.Message;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.index.IndexView;
 import io.kay.query.Query;
 
 /** An index is built, kept up and given back between turns, and queries scan while it is not there. */
 @Timeout(120)
-@FromTier(Tier.CI)
+@Slow
 class IndexUpkeepTest {
 
     /** More than a query waits for. */

@@ -27,8 +27,7 @@ import io.kay.Id;
 import io.kay.PanicScope;
 import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.internal.query.Member.Level;
 import io.kay.query.Condition;
@@ -38,7 +37,7 @@ import io.kay.query.Row;
 import io.kay.test.ActorTestKit;
 
 /** Which queries use an index, and that they find what a scan finds. */
-@FromTier(Tier.CI)
+@Slow
 class IndexedQueryTest {
 
     private static final int MEMBERS = 1200;

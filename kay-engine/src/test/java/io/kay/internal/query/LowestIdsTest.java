@@ -17,14 +17,13 @@ import io.kay.annotation.Essential;
 import io.kay.annotation.Key;
 import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.query.QuerySource;
 import io.kay.test.ActorTestKit;
 
 /** A short list without an order reads only the first slots of large partitions, and has the rows that a scan finds. */
-@FromTier(Tier.CI)
+@Slow
 class LowestIdsTest {
 
     private static final int TICKETS = 12_000;

@@ -28,9 +28,7 @@ import io.kay.ActorSystemStoppedException;
 import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.FieldStatistics;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.InstancePage;
@@ -48,8 +46,7 @@ import io.kay.query.Row;
 import io.kay.test.ActorTestKit;
 
 /** Each machine has a budget of one MiB. */
-@FromTier(Tier.SOAK)
-@Guards("queries")
+@Slow
 class QueryHeapTest {
 
     @BeforeEach

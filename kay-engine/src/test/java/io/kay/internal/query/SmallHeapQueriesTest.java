@@ -27,15 +27,12 @@ import io.kay.ResumeAction;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.query.QuerySource;
 
 /** Queries in a process of its own with a heap of 128 MB. */
-@FromTier(Tier.SOAK)
-@Guards("queries")
+@Slow
 class SmallHeapQueriesTest {
 
     private static final int ARTICLES = 99_000;

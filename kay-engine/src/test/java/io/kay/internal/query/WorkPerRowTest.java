@@ -22,9 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Condition;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Query;
@@ -42,7 +41,7 @@ class WorkPerRowTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aLongTermIsSearchedInALongTextInOneReading() {
         kit.send(kit.spawn(new Article.Write(0, "", 2_000_000)), new Article.Annotate(2, 1_000_000));
         String term = "x".repeat(500_000);
@@ -58,7 +57,7 @@ class WorkPerRowTest {
 
     @Test
     void patternsMatchAsInSql() {
-        Seeds.of(WorkPerRowTest.class, 1, 1, 20).forEach(seed -> {
+        Seeds.of(WorkPerRowTest.class, 1, 1).forEach(seed -> {
             Random random = new Random(seed);
             List<String> signs = List.of("a", "a", "a", "b", "A", "\n", "%", "_", "\\", "é", "😀", "𐐀", "𐐨");
             try (ActorTestKit own = ActorTestKit.of(Article.class).inOrder()) {

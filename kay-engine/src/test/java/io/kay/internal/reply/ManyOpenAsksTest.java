@@ -18,13 +18,10 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** With so many open asks, a search for expired ones takes longer than the time between two checks. */
-@FromTier(Tier.SOAK)
-@Guards("main")
+@Slow
 class ManyOpenAsksTest {
 
     private static final int ASKS = 50_000;

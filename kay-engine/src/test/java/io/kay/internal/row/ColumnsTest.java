@@ -35,15 +35,12 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.InstancePage;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Instances in columns do what the same instances do in rows. */
-@FromTier(Tier.CI)
-@Guards("main")
+@Slow
 class ColumnsTest {
 
     /** More than two groups, and not a whole number of them. */
@@ -165,7 +162,6 @@ class ColumnsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4 << 10, 4 << 20})
-    @FromTier(Tier.SOAK)
     void snapshotsKeepTheStateAlsoWhenTheLayoutChanges(int chunkBytes) {
         List<String> reports = new ArrayList<>();
         try (Engine uninterrupted = ROWS.builder().start()) {

@@ -24,8 +24,7 @@ import io.kay.SnapshotSettings;
 import io.kay.Timer;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.simulation.Simulation;
 
@@ -65,7 +64,7 @@ class CommittedStateTest {
 
     @ParameterizedTest(name = "columns before: {0}, after: {1}")
     @CsvSource({"false, false", "true, true", "false, true", "true, false"})
-    @FromTier(Tier.CI)
+    @Slow
     void commitsAreAppliedBeforeAConversionAndAreInTheNextSnapshot(boolean columnsBefore, boolean columnsAfter) {
         Version<?> before = columnsBefore ? COLUMNS : ROWS;
         Version<?> after = columnsAfter ? COLUMNS : ROWS;

@@ -10,9 +10,8 @@ import java.util.SplittableRandom;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The sketch and the sampling of recipients, beside exact counts. */
 class HeavyHittersTest {
@@ -20,9 +19,9 @@ class HeavyHittersTest {
     private static final int ALL = Integer.MAX_VALUE;
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void eachCountIsWithinItsErrorAndNoFrequentInstanceIsMissed() {
-        Seeds.of(HeavyHittersTest.class, 30, 100, 3000).forEach(seed -> {
+        Seeds.of(HeavyHittersTest.class, 30, 100).forEach(seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             Map<Long, Long> exact = new HashMap<>();
             List<HeavyHitters> seconds = new ArrayList<>();

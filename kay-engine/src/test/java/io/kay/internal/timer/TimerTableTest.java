@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.memory.ChunkStorage;
 
 class TimerTableTest {
@@ -37,7 +36,7 @@ class TimerTableTest {
     /** It grows and shrinks by turns, and most steps meet a compaction that is half done. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @FromTier(Tier.CI)
+    @Slow
     void itAgreesWithASortedSet(boolean named) {
         Random random = new Random(1);
         TreeSet<Expected> byTime =

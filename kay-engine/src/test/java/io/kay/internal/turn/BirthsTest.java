@@ -23,16 +23,15 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.turn.Account;
 import io.kay.turn.Account.Limit;
 import io.kay.turn.Account.Open;
 import io.kay.turn.Bank;
 
 /** Births that are refused while many threads spawn, and after a restart. */
-@FromTier(Tier.CI)
+@Slow
 class BirthsTest {
 
     private static final int THREADS = 4;

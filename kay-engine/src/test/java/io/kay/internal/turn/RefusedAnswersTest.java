@@ -14,15 +14,14 @@ import io.kay.AnswerPage;
 import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.turn.Till.Fetch;
 import io.kay.internal.turn.Till.Note;
 import io.kay.internal.turn.Till.Open;
 import io.kay.internal.turn.Till.PayOut;
 import io.kay.test.ActorTestKit;
 
-@FromTier(Tier.CI)
+@Slow
 class RefusedAnswersTest {
 
     private static final String REASON = "Only 5 cents are left";

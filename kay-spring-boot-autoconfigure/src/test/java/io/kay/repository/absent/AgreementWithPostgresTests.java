@@ -37,9 +37,8 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Index;
 import io.kay.index.OrderedIndex;
 import io.kay.query.Condition;
@@ -56,7 +55,7 @@ import io.kay.text.QueryText;
 
 /** The same random rows lie in PostgreSQL, in a type without indexes and in one with, and all get the same queries. */
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.CI)
+@Slow
 class AgreementWithPostgresTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");
@@ -209,7 +208,7 @@ class AgreementWithPostgresTests {
 
     @Test
     void conditionsOrdersSumsAndWindowsAgree() {
-        Seeds.of(AgreementWithPostgresTests.class, 1, 1, 30).forEach(seed -> {
+        Seeds.of(AgreementWithPostgresTests.class, 1, 1).forEach(seed -> {
             random.setSeed(seed);
             try (ActorTestKit kit = ActorTestKit.of(Scanned.class, Indexed.class).machines(2).seed(seed)) {
                 // The second round changes values under indexes that are built.

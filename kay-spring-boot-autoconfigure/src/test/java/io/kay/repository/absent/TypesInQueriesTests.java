@@ -47,8 +47,7 @@ import org.springframework.data.domain.Sort;
 import org.springframework.data.domain.Window;
 import org.springframework.data.repository.NoRepositoryBean;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.query.Condition;
 import io.kay.query.FieldPath;
@@ -68,7 +67,7 @@ import io.kay.text.QueryText;
 import io.kay.value.KeepsOrder;
 
 /** Two bills have all values, and four have none. They lie on two machines. */
-@FromTier(Tier.CI)
+@Slow
 class TypesInQueriesTests {
 
     record Named(String number) {}

@@ -37,10 +37,8 @@ import io.kay.Id;
 import io.kay.KeyedSpawning;
 import io.kay.Message;
 import io.kay.annotation.ActorType;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Field;
 import io.kay.query.FieldPath;
 import io.kay.query.Ordering;
@@ -56,8 +54,7 @@ import io.kay.repository.random.Thing.InRows;
 import io.kay.test.ActorTestKit;
 import io.kay.text.QueryText;
 
-@FromTier(Tier.SOAK)
-@Guards("queries")
+@Slow
 class RandomQueriesTests {
 
     private static final AtomicInteger REPOSITORIES = new AtomicInteger();
@@ -65,7 +62,7 @@ class RandomQueriesTests {
     @ParameterizedTest
     @CsvSource({"ROWS, 1", "ROWS, 3", "COLUMNS, 1", "COLUMNS, 3"})
     void allFormsAgreeWithAPlainModel(ActorType.Layout layout, int machines) {
-        Seeds.of(RandomQueriesTests.class, 1, 1, 60).forEach(seed -> {
+        Seeds.of(RandomQueriesTests.class, 1, 1).forEach(seed -> {
             Random random = new Random(31 * seed + 4L * machines + layout.ordinal());
             try (ActorTestKit kit = ActorTestKit.of(InRows.class, InColumns.class).machines(machines).seed(seed)) {
                 ActorSystem asked = kit.machine(random.nextInt(machines)).system();

@@ -17,9 +17,8 @@ import org.springframework.data.repository.NoRepositoryBean;
 
 import io.kay.Id;
 import io.kay.annotation.ActorType;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.FieldPath;
 import io.kay.query.Ordering;
 import io.kay.query.Row;
@@ -33,7 +32,7 @@ import io.kay.scroll.WindowModel;
 import io.kay.test.ActorTestKit;
 
 /** Scrolls by each field that can order. Each position travels as a token, to a machine that is chosen at random. */
-@FromTier(Tier.CI)
+@Slow
 class RandomWindowsTests {
 
     @NoRepositoryBean
@@ -51,7 +50,7 @@ class RandomWindowsTests {
     @ParameterizedTest
     @CsvSource({"ROWS, 3", "COLUMNS, 1"})
     void windowsInBothDirectionsAgreeWithAPlainModel(ActorType.Layout layout, int machines) {
-        Seeds.of(RandomWindowsTests.class, 1, 1, 30).forEach(seed -> {
+        Seeds.of(RandomWindowsTests.class, 1, 1).forEach(seed -> {
             Random random = new Random(31 * seed + layout.ordinal());
             try (ActorTestKit kit = ActorTestKit.of(InRows.class, InColumns.class).machines(machines).seed(seed)) {
                 boolean rows = layout == ActorType.Layout.ROWS;

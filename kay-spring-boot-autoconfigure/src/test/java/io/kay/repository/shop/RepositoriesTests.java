@@ -33,8 +33,7 @@ import reactor.core.publisher.Mono;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.InvalidQueryException;
 import io.kay.repository.InvalidRepositoryException;
 import io.kay.repository.KayRepositories;
@@ -145,7 +144,7 @@ class RepositoriesTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void springDataJdbcKeepsItsRepositoriesAndTakesNoneOfKay() {
         runner.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
                 DataSourceTransactionManagerAutoConfiguration.class, JdbcTemplateAutoConfiguration.class,

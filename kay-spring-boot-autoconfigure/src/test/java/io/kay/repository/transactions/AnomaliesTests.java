@@ -17,14 +17,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 import io.kay.NoSuchInstanceException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.repository.transactions.Library.Book;
 import io.kay.repository.transactions.Library.Member;
 import io.kay.repository.transactions.Library.Stock;
 
 /** Provokes each cell of the manual's table of anomalies. */
-@FromTier(Tier.CI)
+@Slow
 class AnomaliesTests {
 
     private static final int ABSENT = -1;

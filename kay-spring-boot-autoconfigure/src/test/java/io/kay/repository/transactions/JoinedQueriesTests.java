@@ -32,8 +32,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Index;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
@@ -54,7 +53,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.transaction.Transactions;
 
 /** What a query finds, waits for and warns of within a transaction. */
-@FromTier(Tier.CI)
+@Slow
 @ExtendWith(OutputCaptureExtension.class)
 class JoinedQueriesTests {
 

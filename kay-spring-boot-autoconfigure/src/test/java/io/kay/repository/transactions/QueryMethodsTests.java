@@ -33,8 +33,7 @@ import reactor.core.publisher.Mono;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.query.Condition;
 import io.kay.query.Ordering;
@@ -49,7 +48,7 @@ import io.kay.repository.transactions.Library.Stock;
 import io.kay.test.ActorTestKit;
 
 /** Each public method of queries and repositories takes part in the open transaction, or says that it does not. */
-@FromTier(Tier.CI)
+@Slow
 @ExtendWith(OutputCaptureExtension.class)
 class QueryMethodsTests {
 

@@ -22,13 +22,12 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 import io.kay.ActorSystem;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.repository.visits.Visits.Named;
 import io.kay.scroll.PositionTokens;
 import io.kay.scroll.WindowModel;
 
-@FromTier(Tier.CI)
+@Slow
 class PageableTests {
 
     @EnableAutoConfiguration

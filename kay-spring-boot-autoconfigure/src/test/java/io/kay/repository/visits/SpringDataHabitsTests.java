@@ -28,8 +28,7 @@ import org.springframework.data.repository.ListCrudRepository;
 import org.springframework.data.repository.NoRepositoryBean;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.repository.InvalidRepositoryException;
 import io.kay.repository.KayRepositories;
 import io.kay.repository.KayRepository;
@@ -38,7 +37,7 @@ import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayRepositoriesAutoConfiguration;
 import io.kay.test.ActorTestKit;
 
-@FromTier(Tier.CI)
+@Slow
 class SpringDataHabitsTests {
 
     private static final Instant FIRST = Instant.parse("2200-01-31T00:00:00Z");

@@ -19,13 +19,12 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
 /** Migrations run while Spring makes the actor system, on which the beans of an actor may depend. */
-@FromTier(Tier.CI)
+@Slow
 class MigrationBeansTests {
 
     record Market(ActorSystem system) {}

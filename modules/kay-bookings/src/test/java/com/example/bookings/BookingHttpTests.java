@@ -19,8 +19,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Hold;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What clients and operators see. */
 @SpringBootTest(
@@ -28,7 +27,7 @@ import io.kay.fixtures.Tier;
                 "management.endpoint.kaybookings.access=unrestricted", "management.endpoint.kay.show-values=always",
                 "kay.ask.timeout=1m"})
 @DirtiesContext
-@FromTier(Tier.CI)
+@Slow
 class BookingHttpTests {
 
     private final MockMvcTester http;

@@ -29,14 +29,13 @@ import io.kay.bookings.NotHeld;
 import io.kay.bookings.PartlyConfirmed;
 import io.kay.bookings.UnknownBooking;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** The cases of docs/bookings.md. */
 @ParameterizedClass
 @CsvSource({"PANIC, 1", "UNDO, 3"})
-@FromTier(Tier.CI)
+@Slow
 class BookingTests {
 
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);

@@ -29,8 +29,7 @@ import io.kay.bookings.Hold;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
@@ -143,7 +142,7 @@ class BookingTroubleTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void anInstanceDeclinesMoreOpenHoldsThanItsLimit() {
         try (ActorTestKit kay = ActorTestKit.of(Wallet.class).settings(Bookings::addTo).inOrder()) {
             Bookings bookings = Bookings.of(kay.system());

@@ -16,15 +16,14 @@ import io.kay.Id;
 import io.kay.bookings.Booking;
 import io.kay.bookings.Bookings;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
 
 class NearBookingTests {
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aBookingNearItsInstancesRunsInTheirDomain() throws IOException {
         try (var domains = new CrashingDomains(Simulation.seeded(1), 3,
                 builder -> Bookings.addTo(builder.actorType(Section.class)))) {

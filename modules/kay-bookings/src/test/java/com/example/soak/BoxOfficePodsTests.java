@@ -29,23 +29,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Three pods with PostgreSQL. Each kill and freeze hits a pod that is caught at one of the {@link Step}s, taken in turn.
  * The numbers of faults are {@code -Dsoak.kills}, {@code -Dsoak.freezes} and {@code -Dsoak.moves}, and the failure policy
  * is {@code -Dsoak.policy}.
  */
-@FromTier(Tier.CI)
+@Slow
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
 @Timeout(2 * 3600)
 @ExtendWith(OneAtATime.class)
-@Guards({"kay-cluster", "kay-jdbc"})
 class BoxOfficePodsTests {
 
     private static final int KILLS = Integer.getInteger("soak.kills", 5);
@@ -99,7 +96,6 @@ class BoxOfficePodsTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void bookingsStayWholeAndTheIndexComplete() throws Exception {
         openThreePods();
         int firstEpochs = pods.epochs();

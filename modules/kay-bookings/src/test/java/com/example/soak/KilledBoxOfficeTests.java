@@ -12,14 +12,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** One process with its state in a directory. It is killed inside a {@code confirm}. */
-@FromTier(Tier.SOAK)
+@Slow
 @ExtendWith(OneAtATime.class)
 class KilledBoxOfficeTests {
 

@@ -9,17 +9,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.bookings.BookingRun.Seen;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Bookings keep their promises in seeded runs with crashes and moves. */
-@FromTier(Tier.CI)
+@Slow
 class BookingRunsTests {
 
     @Test
     void eachBookingIsDoneWhollyOrNotAtAll() {
-        Seeds.of(BookingRunsTests.class, 2, 6, 100).forEach(BookingRun::run);
+        Seeds.of(BookingRunsTests.class, 2, 6).forEach(BookingRun::run);
     }
 
     @Test

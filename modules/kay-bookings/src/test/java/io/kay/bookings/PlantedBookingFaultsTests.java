@@ -11,14 +11,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The oracle of {@link BookingRun} finds each fault, by the harm that it does. */
-@FromTier(Tier.SOAK)
+@Slow
 class PlantedBookingFaultsTests {
 
-    /** As many as the CI tier runs. */
+    /** As many as CI runs. */
     private static final int SEEDS = 6;
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields

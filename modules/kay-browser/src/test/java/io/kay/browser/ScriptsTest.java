@@ -12,11 +12,10 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Runs the tests in {@code src/test/js} with Node, where it is installed. */
-@FromTier(Tier.CI)
+@Slow
 public class ScriptsTest {
 
     /** Whether Node is installed. */

@@ -8,13 +8,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The smallest page in a browser, without a server. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "kay-processor"})
+@Slow
 class SmallPageIT {
 
     /** Connects as {@code java.js} does, and takes turns until no handler is interrupted any more. */

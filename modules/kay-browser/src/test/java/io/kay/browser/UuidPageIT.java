@@ -8,12 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.SOAK)
-@Guards({"main", "kay-processor"})
+@Slow
 class UuidPageIT {
 
     /** Connects as {@code java.js} does, with known numbers in the place of random ones. */

@@ -27,11 +27,10 @@ import io.kay.cluster.Porter.Block;
 import io.kay.cluster.Porter.Count;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The domains of a pod share their threads and their commits, but a handler holds up only its own. */
-@FromTier(Tier.SOAK)
+@Slow
 class BlockedHandlersTest {
 
     private static final int DOMAINS = 4;

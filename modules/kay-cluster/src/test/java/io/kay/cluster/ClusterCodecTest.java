@@ -25,7 +25,7 @@ class ClusterCodecTest {
 
     @Test
     void damagedBytesAreAnEntryOrRefused() {
-        Seeds.of(ClusterCodecTest.class, 5, 10, 10).forEach(this::damage);
+        Seeds.of(ClusterCodecTest.class, 5, 10).forEach(this::damage);
     }
 
     private void damage(long seed) {

@@ -13,13 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Machines as processes, without TLS. */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 class ClusterIT {
 
     private final Map<String, MemberProcess> members = new HashMap<>();

@@ -20,11 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.ClusterMember.Luggage;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Members in one process, without network. */
-@FromTier(Tier.CI)
+@Slow
 class ClusterMemberTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

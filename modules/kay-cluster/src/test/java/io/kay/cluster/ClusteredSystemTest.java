@@ -34,15 +34,12 @@ import io.kay.UnknownMessageException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.route.GuestType;
 import io.kay.link.DomainIdentity;
 
 /** Three machines, here in one process, share their actors. */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 class ClusteredSystemTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

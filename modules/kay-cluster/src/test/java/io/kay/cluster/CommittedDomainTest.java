@@ -19,15 +19,14 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.Fence;
 import io.kay.internal.storage.file.Rollback;
 import io.kay.internal.storage.file.SnapshotDirectory;
 
 /** A real machine whose domain makes commits. It is the only voter. */
-@FromTier(Tier.CI)
+@Slow
 @DisabledOnOs(OS.WINDOWS)
 class CommittedDomainTest {
 

@@ -32,8 +32,7 @@ import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.UnknownMessageException;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Condition;
 import io.kay.query.Group;
 import io.kay.query.Operator;
@@ -43,7 +42,7 @@ import io.kay.query.Row;
 import io.kay.transaction.Transactions;
 
 /** Two pods run the two versions in {@code Club.java.txt}. Each call goes through one's front to the other's domain. */
-@FromTier(Tier.CI)
+@Slow
 class ConvertedCallsTest {
 
     private static final int MEMBERS = 16;

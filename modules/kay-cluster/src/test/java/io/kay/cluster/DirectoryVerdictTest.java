@@ -23,8 +23,7 @@ import io.kay.cluster.ClusterEntry.RollBack;
 import io.kay.cluster.hosting.LabelFile;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A domain runs only on a directory that has its state. */
 class DirectoryVerdictTest {
@@ -113,7 +112,7 @@ class DirectoryVerdictTest {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.CI)
+    @Slow
     void aMoveAndAFailoverLeaveTheDomainAsItWasUntilAnyMachineHasTheState(Fault fault) throws IOException {
         live();
         Path folder = spoil("a", fault);

@@ -33,12 +33,11 @@ import io.kay.cluster.Clerk.Note;
 import io.kay.cluster.Clerk.Notes;
 import io.kay.cluster.Clerk.Pass;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Real domains follow the pods that come and go. */
-@FromTier(Tier.SOAK)
+@Slow
 class FixedDomainsTest {
 
     private static final int DOMAINS = 3;

@@ -35,14 +35,11 @@ import io.kay.cluster.Clerk.Ring;
 import io.kay.commits.CommitException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** All that an application does with its system works on a front, and nothing of it ends with the pod. */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 class FrontTest {
 
     private static final Duration DAY = Duration.ofDays(1);

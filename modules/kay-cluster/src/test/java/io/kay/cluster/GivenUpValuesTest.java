@@ -16,12 +16,11 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.cluster.KilledVoterTest.Keeper;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 
 /** The domain of {@code b} is given up. It has owners of unique values, and claims of the owners in other domains. */
-@FromTier(Tier.CI)
+@Slow
 class GivenUpValuesTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 24).boxed().toList();

@@ -15,13 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The life of an application on real processes, while clients pay by key. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "storage"})
+@Slow
 class GrowAndShrinkIT {
 
     private static final long NUMBERS_OF_A_CLIENT = 1_000_000_000;

@@ -24,15 +24,14 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
 import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.Subscriptions;
 
 /** Shard keys, subscriptions and steps, while the machine {@code b} joins and leaves the voter {@code a}. */
-@FromTier(Tier.CI)
+@Slow
 class GrowingClusterTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 12).boxed().toList();

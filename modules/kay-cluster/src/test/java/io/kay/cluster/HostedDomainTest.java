@@ -27,15 +27,14 @@ import io.kay.cluster.ClusterDomain.State;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.image.AtCut;
 import io.kay.link.DomainIdentity;
 
 /** What real systems report when they stop or fail to start. Machine a is the only voter. */
-@FromTier(Tier.CI)
+@Slow
 class HostedDomainTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

@@ -10,13 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Machines that spawn the same instances by key, while one joins, one leaves and one is killed. */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 class KeysIT {
 
     private static final int FIRST = 2000;

@@ -22,9 +22,7 @@ import io.kay.KeyAddress;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /**
@@ -45,8 +43,7 @@ import io.kay.internal.dispatch.ActorTypeDefinitions;
  *     the replay can bring that tip to the waiters of {@code b}.
  * </ol>
  */
-@FromTier(Tier.CI)
-@Guards({"links", "storage"})
+@Slow
 class KilledClusterTest {
 
     private static final Path KILLED = Path.of("src", "test", "resources", "journals", "killed-cluster");
@@ -102,7 +99,6 @@ class KilledClusterTest {
 
     @ParameterizedTest(name = "commits: {0}")
     @ValueSource(booleans = {true, false})
-    @FromTier(Tier.SOAK)
     void aMachineThatTakesADomainOverReplaysItsJournal(boolean commits) throws IOException {
         FileTrees.copy(KILLED, directory);
         Files.move(directory.resolve("b/domain-1"), directory.resolve("a/domain-1")); // as on shared storage

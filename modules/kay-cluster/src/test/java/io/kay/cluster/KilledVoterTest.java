@@ -24,8 +24,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.link.LinkView;
 import io.kay.plain.Calls;
 import io.kay.subscription.SubscriptionLostException;
@@ -34,7 +33,7 @@ import io.kay.transaction.Transactions;
 import io.kay.transaction.Unique;
 
 /** Three voters with commits. The voter {@code c} is a process of its own, which is killed and comes back. */
-@FromTier(Tier.CI)
+@Slow
 class KilledVoterTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 12).boxed().toList();

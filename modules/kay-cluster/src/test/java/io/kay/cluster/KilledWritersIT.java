@@ -19,20 +19,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Machines that are killed while threads of all of them write into ledgers of all of them. They commit to the disk
  * before they confirm, so each entry whose {@code send} has returned is in its ledger once, whichever machine has failed.
  */
-@FromTier(Tier.SOAK)
-@Guards({"links", "storage"})
+@Slow
 class KilledWritersIT {
 
-    private static final int ROUNDS = Tier.count(1, 1, 5);
+    private static final int ROUNDS = Effort.count(1, 1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     /** A machine that is never killed, so that one can see what it needs after many rounds. */
     private static final String SURVIVOR = System.getProperty("kay.cluster.survivor", "");

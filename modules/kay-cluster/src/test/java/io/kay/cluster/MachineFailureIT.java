@@ -14,22 +14,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 
 /** Machines that leave, crash or freeze while their accounts pay each other. */
-@FromTier(Tier.CI)
-@Guards({"links", "storage"})
+@Slow
 class MachineFailureIT {
 
     /** How often each machine leaves, and how often machines are killed. */
-    private static final int ROUNDS = Tier.count(1, 1, 1);
+    private static final int ROUNDS = Effort.count(1, 1);
 
     @TempDir Path directory;
 
     @Test
-    @FromTier(Tier.SOAK)
     void nothingIsLostWhenMachinesLeaveAndComeBackOneAfterTheOther() throws IOException, InterruptedException {
         try (Bank bank = new Bank(directory)) {
             bank.awaitPayments("a");
@@ -106,7 +103,6 @@ class MachineFailureIT {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aFrozenMachineKeepsItsDomainUntilItWakesUpAndStops() throws IOException, InterruptedException {
         try (Bank bank = new Bank(directory)) {
             bank.awaitPayments("a");

@@ -48,7 +48,7 @@ record MembershipRun(String violation, List<String> trace, Set<Milestone> milest
         }
     }
 
-    static boolean isSeedGiven() {
+    private static boolean isSeedGiven() {
         return System.getProperty("test.seed") != null;
     }
 

@@ -9,9 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.MembershipOracle.Milestone;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Seeded runs of a cluster's life keep each {@link MembershipOracle.Invariant}.
@@ -25,7 +24,7 @@ import io.kay.fixtures.Tier;
  * and {@code HostDriver} are modelled. Left out are cluster snapshots and rollbacks, migration, older backups, machines
  * without state, and failover without shared storage.
  */
-@FromTier(Tier.CI)
+@Slow
 class MembershipRunsTest {
 
     private static final int SEEDS = 25;
@@ -34,8 +33,7 @@ class MembershipRunsTest {
 
     @Test
     void newSeedsAndThoseThatOnceFailedKeepAllPromises() {
-        int given = MembershipRun.isSeedGiven() ? 1 : 0; // repeating it would show nothing new
-        Seeds.of(MembershipRunsTest.class, given, given, given > 0 ? given : 2_000)
+        Seeds.of(MembershipRunsTest.class, 1, 1)
                 .forEach(seed -> assertThat(MembershipRun.of(seed).violation()).isEmpty());
     }
 

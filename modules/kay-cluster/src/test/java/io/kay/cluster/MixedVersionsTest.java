@@ -30,15 +30,12 @@ import io.kay.SnapshotSettings;
 import io.kay.UnknownMessageException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.StreamId;
 
 /** An old and a new pod run one of two domains each, as in the middle of an update. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "storage"})
+@Slow
 class MixedVersionsTest {
 
     private static final Duration DAY = Duration.ofDays(1);

@@ -15,13 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Networks that lose or delay packets while the accounts of three machines pay each other. */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 class NetworkFailureIT {
 
     private static final List<String> MACHINES = MemberProcesses.VOTERS;

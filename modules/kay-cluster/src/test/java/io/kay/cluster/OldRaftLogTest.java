@@ -22,8 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.cluster.consensus.NetworkConsensus;
 import io.kay.cluster.former.OldRaftLog;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 
 /**
@@ -126,7 +125,7 @@ class OldRaftLogTest {
         assertThat(FileTrees.contents(directory)).containsAllEntriesOf(FileTrees.contents(STORED.resolve("killed")));
     }
 
-    @FromTier(Tier.SOAK)
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"stopped", "compacted"})
     void threeVotersContinueWithTheNewestTableAlthoughOneHasLostItsLog(String kind) throws IOException {

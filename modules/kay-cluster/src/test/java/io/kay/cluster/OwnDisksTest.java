@@ -20,12 +20,11 @@ import io.kay.SnapshotSettings;
 import io.kay.cluster.StoredCluster.Guest;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Real systems with a disk each and no failover: the voter {@code a}, and {@code b}. */
-@FromTier(Tier.CI)
+@Slow
 class OwnDisksTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

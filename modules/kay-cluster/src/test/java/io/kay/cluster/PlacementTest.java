@@ -115,7 +115,7 @@ class PlacementTest {
 
     @Test
     void whateverHappenedAllDomainsRunInTheEndAndTheLoadIsEven() {
-        Seeds.of(PlacementTest.class, 5, 10, 10).forEach(this::settleRandomTable);
+        Seeds.of(PlacementTest.class, 5, 10).forEach(this::settleRandomTable);
     }
 
     private void settleRandomTable(long seed) {

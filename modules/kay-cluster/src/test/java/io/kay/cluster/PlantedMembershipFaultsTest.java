@@ -10,11 +10,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.cluster.MembershipOracle.Invariant;
 import io.kay.fixtures.FaultyClasses;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The checks of {@link MembershipRunsTest} find mistakes. Each is planted in the bytecode of a class of the product. */
-@FromTier(Tier.SOAK)
+@Slow
 class PlantedMembershipFaultsTest {
 
     private static final String PACKAGE = "io.kay.cluster.";

@@ -17,11 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.AskTimeoutException;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Real domains share the memory limit of their pod. */
-@FromTier(Tier.CI)
+@Slow
 class PodBudgetTest {
 
     private static final int DOMAINS = 6;
@@ -96,7 +95,6 @@ class PodBudgetTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void threePodsHoldMoreThanOneMayAndStartRollAndStop() {
         start(LIMIT);
         start(LIMIT);
@@ -155,7 +153,6 @@ class PodBudgetTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aLimitForEachDomainKeepsItsMeaningUntilItIsChanged() {
         start(4 * LIMIT);
         fill(CRATES);

@@ -14,9 +14,8 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.SimulatedPods.Member;
 import io.kay.cluster.table.FrontLease;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The decisions of pods, in simulated time. */
 class PodRunsTest {
@@ -30,9 +29,9 @@ class PodRunsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void afterAnyFaultsAllPodsServeTheirShare() {
-        Seeds.of(PodRunsTest.class, 5, 15, 1_000).forEach(seed -> {
+        Seeds.of(PodRunsTest.class, 5, 15).forEach(seed -> {
             SimulatedPods run = new SimulatedPods(seed);
             Random random = new Random(~seed);
             for (int event = 0; event < 20; event++) {
@@ -48,9 +47,9 @@ class PodRunsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void afterAnyFaultsTheMissingPodsLetAllDomainsRunAndThenNothingMoves() {
-        Seeds.of(PodRunsTest.class, 3, 10, 1_000).forEach(seed -> {
+        Seeds.of(PodRunsTest.class, 3, 10).forEach(seed -> {
             SimulatedPods run = new SimulatedPods(seed);
             Random random = new Random(~seed);
             Arrays.setAll(run.sizes, _ -> (1 + random.nextInt(random.nextInt(4) == 0 ? 130 : 40)) * MEGABYTE);
@@ -259,7 +258,7 @@ class PodRunsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theNumbersOfFrontsGoInACircle() {
         int fronts = 64 - SimulatedPods.DOMAINS;
         ClusterTable table = ClusterTable.EMPTY;

@@ -15,11 +15,10 @@ import io.kay.Actor;
 import io.kay.annotation.ActorType;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Counts the workers and threads of pods in a process that sees 64 CPUs. */
-@FromTier(Tier.CI)
+@Slow
 class PodThreadsTest {
 
     private static final int DOMAINS = 8;

@@ -8,19 +8,18 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 import io.kay.cluster.ClusterTable.Outcome;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What holds after any entries. */
-@FromTier(Tier.CI)
+@Slow
 class RandomTableTest {
 
     private static final int ENTRIES = 1_000;
 
     @Test
     void afterAnyEntriesEachDomainHasOneOwnerAndNoNumberIsUsedAgain() {
-        Seeds.of(RandomTableTest.class, 5, 10, 10).forEach(RandomTableTest::run);
+        Seeds.of(RandomTableTest.class, 5, 10).forEach(RandomTableTest::run);
     }
 
     private static void run(long seed) {

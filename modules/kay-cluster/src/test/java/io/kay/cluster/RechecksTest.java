@@ -20,14 +20,13 @@ import io.kay.cluster.Clerk.Hire;
 import io.kay.cluster.Clerk.Note;
 import io.kay.cluster.Clerk.Notes;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.route.WatchedQuestion;
 import io.kay.message.TraceContext;
 import io.kay.route.ContextPropagator;
 
 /** The asks of {@code watchAnswers}, with a store that tells a former owner nothing until it writes. */
-@FromTier(Tier.CI)
+@Slow
 class RechecksTest {
 
     private Pods pods;

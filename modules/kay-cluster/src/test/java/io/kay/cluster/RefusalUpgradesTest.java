@@ -13,11 +13,10 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Remembered refusals outlast a build that changes their records. Here, as these tests have the processor. */
-@FromTier(Tier.CI)
+@Slow
 class RefusalUpgradesTest {
 
     private static final String GATE = """

@@ -12,16 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 
 /** With {@link Recovery#CLUSTER}, no crash makes or destroys money, though there are no commits. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "storage"})
+@Slow
 class RollbackIT {
 
-    private static final int ROUNDS = Tier.count(1, 1, 1);
+    private static final int ROUNDS = Effort.count(1, 1);
 
     @Test
     void allMachinesResumeFromOneCutWhenOneOrAllAreKilled(@TempDir Path directory) throws IOException {

@@ -13,13 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.Account.Statement;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Machines get the next version of their application one after the other, while their accounts pay each other. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "storage"})
+@Slow
 class RollingUpgradeIT {
 
     @TempDir Path directory;

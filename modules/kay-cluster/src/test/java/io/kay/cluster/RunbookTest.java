@@ -14,11 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystem;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Each test follows the steps of one procedure in the runbook of {@code docs/cluster.md}. */
-@FromTier(Tier.CI)
+@Slow
 class RunbookTest {
 
     private final Passbooks books = new Passbooks();
@@ -29,7 +28,6 @@ class RunbookTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void growAndShrink() {
         try (PassbookCluster machines = new PassbookCluster(directory, true, "a")) {
             machines.start("a");
@@ -72,7 +70,6 @@ class RunbookTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void replaceAVoterUnderItsName() throws IOException {
         try (PassbookCluster machines = new PassbookCluster(directory, false, "a", "b", "c")) {
             machines.start("a", "b", "c");
@@ -89,7 +86,6 @@ class RunbookTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void replaceAVoterByAnotherName() {
         try (PassbookCluster machines = new PassbookCluster(directory, true, "a", "b", "c")) {
             machines.start("a", "b", "c");
@@ -132,7 +128,6 @@ class RunbookTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void lostVolumeWithAnOlderBackup() throws IOException {
         try (PassbookCluster machines = new PassbookCluster(directory, false, "a")) {
             machines.start("a");
@@ -159,7 +154,6 @@ class RunbookTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void lostMajority() throws IOException {
         try (PassbookCluster machines = new PassbookCluster(directory, false, "a", "b", "c")) {
             machines.start("a", "b", "c");

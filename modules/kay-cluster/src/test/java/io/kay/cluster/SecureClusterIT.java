@@ -20,11 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Machines as processes, with mutual TLS. */
-@FromTier(Tier.SOAK)
+@Slow
 class SecureClusterIT {
 
     private static final int JOIN_SECONDS = 2 * MemberProcesses.DETECTION;

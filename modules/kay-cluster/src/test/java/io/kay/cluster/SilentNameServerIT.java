@@ -16,12 +16,11 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Runs {@link SilentNameServerMain}, as a process has only one resolver. It has to end by itself. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "Needs the address 127.0.0.2")
-@FromTier(Tier.SOAK)
+@Slow
 class SilentNameServerIT {
 
     @TempDir private Path directory;

@@ -25,14 +25,13 @@ import io.kay.cluster.hosting.SingleSystemState;
 import io.kay.cluster.table.StateMark;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.start.StateLocation;
 
 /** The files of a single system become the folder of a domain, and a single system continues in an only domain. */
-@FromTier(Tier.CI)
+@Slow
 class SingleSystemStateTest {
 
     private static final Path RELEASED = Path.of("src", "test", "resources", "stored", "135ccb18");

@@ -15,13 +15,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.SnapshotSettings;
 import io.kay.cluster.table.StoredDomain;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An application keeps its ids, keys and state on its way to a cluster and back. */
-@FromTier(Tier.CI)
-@Guards({"links", "storage"})
+@Slow
 class SingleToClusterTest {
 
     private final Passbooks books = new Passbooks();
@@ -51,7 +48,6 @@ class SingleToClusterTest {
         }
     }
 
-    @FromTier(Tier.SOAK)
     @ParameterizedTest(name = "shared storage: {0}")
     @ValueSource(booleans = {false, true})
     void threeVotersBeginWithTheStateOfTheLast(boolean shared) {

@@ -16,12 +16,11 @@ import io.kay.Actors;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.sim.StepTimer;
 
 /** A timer of steps that is made before its machine starts, and still runs when that leaves the cluster. */
-@FromTier(Tier.CI)
+@Slow
 class StepTimersTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 8).boxed().toList();

@@ -26,8 +26,7 @@ import io.kay.SnapshotException;
 import io.kay.cluster.StoredCluster.Guest;
 import io.kay.cluster.hosting.LabelFile;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What a released commit stored of a cluster opens whole. What a newer one stored is refused and stays as it is. */
 class StoredClusterTest {
@@ -59,7 +58,7 @@ class StoredClusterTest {
 
     @ParameterizedTest
     @MethodSource("stored")
-    @FromTier(Tier.CI)
+    @Slow
     void everyGuestIsAsItWas(Path stored) throws IOException {
         copy(stored);
         List<String> given = new ArrayList<>(Files.readAllLines(directory.resolve(StoredCluster.GIVEN)));

@@ -23,8 +23,7 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.guest.Guest;
 import io.kay.subscription.PageWatcher;
 import io.kay.subscription.SubscriptionListener;
@@ -32,7 +31,7 @@ import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.Subscriptions;
 
 /** Subscribers and pages at the fronts of pods with real sockets, while domains move and pods die. */
-@FromTier(Tier.CI)
+@Slow
 class SubscriptionsOnPodsTest {
 
     private static final int DOMAINS = 2;

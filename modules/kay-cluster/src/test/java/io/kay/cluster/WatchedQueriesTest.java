@@ -22,13 +22,12 @@ import io.kay.cluster.Clerk.Hire;
 import io.kay.cluster.Clerk.Note;
 import io.kay.cluster.Clerk.Notes;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.query.WatchedQuery;
 import io.kay.query.Query;
 
 /** The looks of {@code watchQuery} on pods, with a store that tells a former owner nothing until it writes. */
-@FromTier(Tier.CI)
+@Slow
 class WatchedQueriesTest {
 
     private Pods pods;

@@ -12,15 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.Flood;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.OneAtATime;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Offers a process with 24 MB ten times the tasks, events and timers that it has room for. The process also checks that another
  * type is served meanwhile, that nothing is left for an operator, and that as much state fits afterwards as before.
  */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(900)
 @ExtendWith(OneAtATime.class)
 class QueueOverloadTests {
@@ -42,7 +41,6 @@ class QueueOverloadTests {
     @ValueSource(strings = {"flood/MESSAGES/task flood/ALARMS/task flood/TIMERS/task flood/TABLE/task",
             "full/event flood/QUESTIONS/event flood/MESSAGES/event flood/ALARMS/event flood/TABLE/event",
             "flood/BROADCAST/task", "flood/BROADCAST/event"})
-    @FromTier(Tier.SOAK)
     void whatIsAcceptedInAnyWayIsFinished(String overloads) throws Exception {
         survives(overloads);
     }

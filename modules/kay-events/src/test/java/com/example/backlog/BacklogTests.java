@@ -42,8 +42,7 @@ import io.kay.events.lane.Lanes;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.runtime.SetupException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
@@ -119,7 +118,7 @@ class BacklogTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aboveTheLimitOnlyWhatPublishesIsRefusedUnlessTheListenerNeedsIt(CapturedOutput log) {
         with(First.class).withPropertyValues("kay.events.limit=10").run(context -> {
             ActorSystem system = context.getBean(ActorSystem.class);
@@ -149,7 +148,7 @@ class BacklogTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void eventsThatAreSetAsideCanBeSkippedAndBeyondTheLimitOnlyTheirInstanceIsRefused() {
         billing.action = event -> {
             if (event.number() == 2) {
@@ -173,7 +172,7 @@ class BacklogTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void waitingEventsFollowFormerly() {
         leaveABacklog();
         assertThat(dryRun(with(Careful.class)).getClass().getSimpleName()).isEqualTo("DryRunException");
@@ -218,7 +217,7 @@ class BacklogTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aDeliveredEventLeavesTheFiles() throws IOException {
         leaveABacklog();
         assertThat(filesWithMarker()).isNotEmpty();

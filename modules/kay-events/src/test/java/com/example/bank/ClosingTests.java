@@ -35,19 +35,16 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.KeyAddress;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Closes the books of three pods again and again, while money moves and pods are killed. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(1800)
 @ExtendWith(OneAtATime.class)
-@Guards({"kay-cluster", "kay-jdbc"})
 class ClosingTests {
 
     private static final int DOMAINS = 6;

@@ -65,14 +65,13 @@ import io.kay.annotation.Spawn;
 import io.kay.events.history.Change;
 import io.kay.events.history.History;
 import io.kay.events.history.KeepHistory;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.query.Query;
 import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 import io.kay.transaction.Transactions;
 
-@FromTier(Tier.CI)
+@Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HistoryTests {
 

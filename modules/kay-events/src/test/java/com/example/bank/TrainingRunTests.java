@@ -9,11 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class TrainingRunTests {
 
     @Test
@@ -22,7 +21,6 @@ class TrainingRunTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aPodNeedsNoDatabase(@TempDir Path folder) throws IOException {
         train(true, folder);
     }

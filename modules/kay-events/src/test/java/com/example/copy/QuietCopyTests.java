@@ -49,11 +49,10 @@ import io.kay.KeyAddress;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.events.TransactionalSender;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An application with many ways to act by itself starts twice: as usual, and then on a copy. */
-@FromTier(Tier.CI)
+@Slow
 class QuietCopyTests {
 
     private static final List<String> DEEDS = new CopyOnWriteArrayList<>();

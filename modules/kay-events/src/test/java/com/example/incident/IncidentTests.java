@@ -45,13 +45,12 @@ import io.kay.events.history.Change;
 import io.kay.events.history.History;
 import io.kay.events.lane.Lanes;
 import io.kay.events.runtime.EventsRuntime;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 import io.kay.spring.boot.actuate.repair.Timelines;
 
 /** The history on PostgreSQL, in tables that the release Elm has left. */
-@FromTier(Tier.CI)
+@Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class IncidentTests {
 

@@ -33,12 +33,11 @@ import io.kay.LimitExceededException;
 import io.kay.MessageTooLargeException;
 import io.kay.events.TransactionalSender;
 import io.kay.events.intake.IntakeOperations;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 
 /** The contract on H2, and what does not depend on the database. */
-@FromTier(Tier.SOAK)
+@Slow
 class H2SenderTests extends SenderContract {
 
     @Override

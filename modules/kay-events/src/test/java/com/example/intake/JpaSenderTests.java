@@ -29,10 +29,9 @@ import io.kay.ActorSystem;
 import io.kay.events.KayListener;
 import io.kay.events.TransactionalSender;
 import io.kay.events.autoconfigure.KayListenerAutoConfiguration;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class JpaSenderTests {
 
     @Entity(name = "voucher")

@@ -72,12 +72,11 @@ import io.kay.ActorSystem;
 import io.kay.Message;
 import io.kay.engine.Engine;
 import io.kay.events.KafkaFeed;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The feed with a real broker. Each test has a topic and a group of its own. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class KafkaFeedTests {
 
     private static final AtomicInteger TOPICS = new AtomicInteger();

@@ -22,10 +22,9 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.events.runtime.Operated.Repair;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class PostgresSenderTests extends SenderContract {
 
     private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

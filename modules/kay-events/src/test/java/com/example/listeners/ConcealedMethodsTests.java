@@ -27,11 +27,10 @@ import io.kay.events.KayListener;
 import io.kay.events.KaySchedule;
 import io.kay.events.KayTask;
 import io.kay.events.autoconfigure.KayListenerAutoConfiguration;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Beans whose classes are known only once they are made. */
-@FromTier(Tier.CI)
+@Slow
 class ConcealedMethodsTests {
 
     private static final List<String> HEARD = new CopyOnWriteArrayList<>();

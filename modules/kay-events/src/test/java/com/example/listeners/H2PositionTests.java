@@ -2,10 +2,9 @@ package com.example.listeners;
 
 import java.util.UUID;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class H2PositionTests extends PositionContract {
 
     @Override

@@ -32,10 +32,9 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import io.kay.events.KayListener;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class JpaListenerTests {
 
     @Entity(name = "receipt")

@@ -39,11 +39,10 @@ import io.kay.ActorSystem;
 import io.kay.events.EventId;
 import io.kay.events.KayListener;
 import io.kay.events.runtime.SetupException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What refuses a start, and what does not. */
-@FromTier(Tier.CI)
+@Slow
 class ListenerSetupTests {
 
     static class Twins {

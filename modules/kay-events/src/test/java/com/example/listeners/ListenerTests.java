@@ -31,12 +31,11 @@ import io.kay.events.KayListener;
 import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 
 /** Listeners without a transaction, on a directory. */
-@FromTier(Tier.CI)
+@Slow
 class ListenerTests {
 
     record Call(Event event, EventId id) {}

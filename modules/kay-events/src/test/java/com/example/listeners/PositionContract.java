@@ -60,8 +60,7 @@ import io.kay.events.runtime.Operated.Failure;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.stored.StoredEvent;
 import io.kay.fixtures.FaultyClasses;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What a transactional listener promises in any database. Most tests play the lane, and so choose what it offers. */
 abstract class PositionContract {
@@ -544,7 +543,7 @@ abstract class PositionContract {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aRestoredLaneGoesOnBehindAPositionInOneOfItsPages() throws IOException {
         for (int delivered : List.of(0, 1500)) {
             revenue.afterWrite = sold -> {

@@ -26,10 +26,9 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import io.kay.events.lane.Batch;
 import io.kay.events.lane.Delivery;
 import io.kay.events.lane.Verdict;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class PostgresPositionTests extends PositionContract {
 
     private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

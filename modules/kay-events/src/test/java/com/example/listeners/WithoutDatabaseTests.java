@@ -19,11 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.events.KayListener;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A {@code FilteredClassLoader} would hide classes only from conditions, and not from kay's own code. */
-@FromTier(Tier.CI)
+@Slow
 class WithoutDatabaseTests {
 
     public static class Application implements Function<Path, List<Integer>> {

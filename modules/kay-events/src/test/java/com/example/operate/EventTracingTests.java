@@ -50,13 +50,12 @@ import io.kay.events.autoconfigure.KayListenerAutoConfiguration;
 import io.kay.events.observe.KayEventsObservationAutoConfiguration;
 import io.kay.events.runtime.Operated;
 import io.kay.events.task.KayTasksAutoConfiguration;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayTracingAutoConfiguration;
 
 @Timeout(120)
-@FromTier(Tier.CI)
+@Slow
 class EventTracingTests {
 
     private static final BaggageField TENANT = BaggageField.create("tenant");

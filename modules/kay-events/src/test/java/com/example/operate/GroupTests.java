@@ -39,11 +39,10 @@ import io.kay.ActorSystem;
 import io.kay.Question;
 import io.kay.events.KayListener;
 import io.kay.events.KayTask;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Real lanes and tasks by cause, over HTTP. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(600)
 @ExtendWith(OutputCaptureExtension.class)
 class GroupTests {

@@ -33,12 +33,11 @@ import io.kay.ActorSystem;
 import io.kay.Question;
 import io.kay.events.KayListener;
 import io.kay.events.KayTask;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Real lanes and tasks, as an operator sees them over HTTP. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
+@Slow
 class OperatorTests {
 
     @EnableAutoConfiguration(excludeName = {"org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",

@@ -15,14 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The database refuses one event of one box in a hundred. This test serves it, so it outlives each kill. */
-@FromTier(Tier.CI)
+@Slow
 class BadEventTests {
 
     private static final int BAD = 7;
@@ -45,7 +45,7 @@ class BadEventTests {
                         "--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:notes",
                         "--spring.datasource.username=sa")))) {
             pods.add(1);
-            for (int kills = Tier.count(2, 2, 10); kills > 0; kills--) {
+            for (int kills = Effort.count(2, 2); kills > 0; kills--) {
                 versions += noteAndKill(pods);
                 awaitRows(99 * versions + 2);
                 assertThat(versionsOf(BAD)).containsExactly(1, 2);

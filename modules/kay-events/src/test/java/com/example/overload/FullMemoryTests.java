@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,21 +15,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Seeds;
+import io.kay.fixtures.Slow;
 
-/** Each kind of work fills 32 MB in turn, in processes that nobody repairs. All clients use the first pod. */
-@FromTier(Tier.CI)
+/** The kinds of work that the seed picks fill 32 MB in turn, in processes that nobody repairs. All clients use the first pod. */
+@Slow
 @Timeout(3600)
 @ExtendWith(OneAtATime.class)
 class FullMemoryTests {
 
     /** One pod gets two, and so is full long before the others. */
     private static final int DOMAINS = 4;
-    private static final boolean ALL = Tier.count(0, 0, 1) > 0;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;
 
@@ -47,7 +45,7 @@ class FullMemoryTests {
             awaitCount(pods, acknowledged);
             empty(pods);
 
-            fillInTurn(pods, ALL ? EnumSet.allOf(Work.class) : EnumSet.range(Work.BIRTHS, Work.REQUEST_IDS));
+            fillInTurn(pods, picked(2));
         }
         assertThat(folder.resolve("pod-0.log")).content().contains("The memory is two thirds full");
         assertThat(folder.resolve("pod-1.log")).content()
@@ -65,11 +63,16 @@ class FullMemoryTests {
             pods.add(3);
             pods.awaitDomains(DOMAINS);
 
-            fillInTurn(pods, ALL ? EnumSet.allOf(Work.class) : EnumSet.of(Work.SENT_LISTS, Work.SENT_EVENTS));
+            fillInTurn(pods, picked(5));
         }
     }
 
-    private static void fillInTurn(Pods pods, Set<Work> kinds) {
+    private static List<Work> picked(int stride) {
+        Work[] all = Work.values();
+        return Seeds.everyNth(Effort.stride(stride, stride), all.length).mapToObj(n -> all[(int) n - 1]).toList();
+    }
+
+    private static void fillInTurn(Pods pods, List<Work> kinds) {
         for (Work work : kinds) {
             pods.get(Boolean.class, "open");
             pods.serving().forEach(pod -> pod.get(Boolean.class, "down"));

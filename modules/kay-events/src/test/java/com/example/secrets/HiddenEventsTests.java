@@ -30,8 +30,7 @@ import io.kay.ActorSystem;
 import io.kay.events.KayListener;
 import io.kay.events.KayTask;
 import io.kay.events.stored.EventJson;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.TypeView;
@@ -64,7 +63,7 @@ class HiddenEventsTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void whatWaitsAndWhyItFailsAreShownWithoutHiddenComponents(@TempDir Path directory, CapturedOutput log)
             throws Exception {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, Mail.class)

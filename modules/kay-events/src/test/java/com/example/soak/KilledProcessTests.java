@@ -15,13 +15,12 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** One process with its state in a directory. The application's database is served by this test, so it outlives each kill. */
-@FromTier(Tier.CI)
+@Slow
 class KilledProcessTests {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;

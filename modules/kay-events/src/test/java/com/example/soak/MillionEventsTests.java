@@ -17,12 +17,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A process with a heap of 256 MB and no database, whose listener is down for {@code -Dsoak.events} events. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(3600)
 class MillionEventsTests {
 

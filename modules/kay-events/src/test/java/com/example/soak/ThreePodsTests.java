@@ -42,26 +42,26 @@ import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Three pods with PostgreSQL, a Kafka broker and kay's default timeouts. Each fault hits a pod that is held at one of the
  * {@link Step}s, taken in turn, and that has just charged an order. Their numbers are {@code -Dsoak.kills},
  * {@code -Dsoak.freezes} and {@code -Dsoak.moves}.
  */
-@FromTier(Tier.CI)
+@Slow
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
 @Timeout(2 * 3600)
 @ExtendWith(OneAtATime.class)
 class ThreePodsTests {
 
-    private static final int KILLS = Integer.getInteger("soak.kills", Tier.count(1, 1, 5));
-    private static final int FREEZES = Integer.getInteger("soak.freezes", Tier.count(0, 0, 3));
-    private static final int MOVES = Integer.getInteger("soak.moves", Tier.count(0, 0, 3));
+    private static final int KILLS = Integer.getInteger("soak.kills", Effort.count(1, 1));
+    private static final int FREEZES = Integer.getInteger("soak.freezes", Effort.count(1, 1));
+    private static final int MOVES = Integer.getInteger("soak.moves", Effort.count(1, 1));
     private static final int PODS = 3;
     private static final int DOMAINS = 6;
     private static final int PARTITIONS = 3;

@@ -24,16 +24,13 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.events.task.OpenTask;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 
 /** Supervised tasks on two pods in one process, while domains move from the first to the second. */
-@FromTier(Tier.SOAK)
-@Guards({"kay-cluster", "kay-jdbc"})
+@Slow
 class SupervisionPodTests {
 
     private static final int ESSAYS = 16;

@@ -23,11 +23,10 @@ import io.kay.events.runtime.SetupException;
 import io.kay.events.supervision.Progress;
 import io.kay.events.task.OpenTask;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Supervised tasks on real threads and a directory. A copy of the directory is what a crash at that moment would leave. */
-@FromTier(Tier.CI)
+@Slow
 class SupervisionRestartTests {
 
     static class EarlierAuthor {

@@ -22,15 +22,14 @@ import io.kay.RefusedException;
 import io.kay.events.supervision.Progress;
 import io.kay.events.task.OpenTask;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 /** Parts and cancellation as a user's test sees them. Such a test fails if an attempt fails, unless it allows that. */
 @KayTest(properties = {"kay.test.commits=true", "kay.packages=com.example.supervised"})
 @ContextConfiguration(classes = Author.class)
-@FromTier(Tier.CI)
+@Slow
 class SupervisionTests {
 
     @Autowired ActorTestKit kay;

@@ -27,16 +27,13 @@ import io.kay.events.KaySchedule;
 import io.kay.events.runtime.Kind;
 import io.kay.events.task.OpenTask;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayStoreAutoConfiguration;
 
 /** Tasks and schedules on pods with several domains, in one process. */
-@FromTier(Tier.SOAK)
-@Guards({"kay-cluster", "kay-jdbc"})
+@Slow
 class TaskPodTests {
 
     private static final int ORDERS = 40;

@@ -35,8 +35,7 @@ import io.kay.events.task.WaitingRoom;
 import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Tasks on real threads and a directory. A copy of the directory is what a crash at that moment would leave. */
@@ -108,7 +107,7 @@ class TaskRestartTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aPlantedNewIdForEachAttemptChargesTwice() {
         plant(new Change("TaskMethod#readAndCall", "id", "Faults#newId"));
         killEachCall();
@@ -116,7 +115,7 @@ class TaskRestartTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aPlantedCountAfterTheCallExceedsTheAttempts() {
         plant(new Change("OpenTask#attempt", "attempts", "Faults#uncounted"),
                 new Change("OpenTask#ended", "calls", "Faults#countedAfterTheCall"));
@@ -125,7 +124,7 @@ class TaskRestartTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void waitingTasksShareThreadsUseNoAttemptAndDoNotHoldUpAStop() {
         CountDownLatch closing = new CountDownLatch(1);
         AtomicInteger running = new AtomicInteger();
@@ -167,7 +166,7 @@ class TaskRestartTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void anAttemptThatOutlastsItsTimeoutIsInterruptedAndItsLateResultIgnored() {
         CompletableFuture<Void> second = new CompletableFuture<>();
         CompletableFuture<Void> interrupted = new CompletableFuture<>();
@@ -221,7 +220,7 @@ class TaskRestartTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void aHundredThousandWaitingTasksNeedAHundredThreads() {
         Apps.on(directory, "com.example.tasks").withBean(Gate.class).run(context -> {
             Gate gate = context.getBean(Gate.class);
@@ -246,7 +245,7 @@ class TaskRestartTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aTaskWithoutItsMethodWaitsAndUsesNoAttempt() {
         provider.reaction = _ -> {
             throw new IOException("Down");
@@ -278,7 +277,7 @@ class TaskRestartTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aStopLetsATaskAskKayAndDoesNotCountAnAttemptThatItCutsShort() {
         for (int stops = 1; stops <= 3; stops++) {
             int calls = stops;

@@ -24,8 +24,7 @@ import io.kay.ActorSystem;
 import io.kay.events.KaySchedule;
 import io.kay.events.KayTask;
 import io.kay.events.runtime.SetupException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The starts that tasks and schedules refuse. */
 class TaskSetupTests {
@@ -128,7 +127,7 @@ class TaskSetupTests {
 
     @ParameterizedTest
     @MethodSource("wrongBeans")
-    @FromTier(Tier.CI)
+    @Slow
     void aWrongBeanIsRefused(Class<?> bean, String problem) {
         refuses(app().withBean(bean), problem);
     }

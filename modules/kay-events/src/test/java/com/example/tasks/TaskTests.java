@@ -23,12 +23,11 @@ import io.kay.events.runtime.Operated;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Repair;
 import io.kay.events.task.OpenTask;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** Tasks in virtual time. */
-@FromTier(Tier.CI)
+@Slow
 class TaskTests {
 
     private final Provider provider = new Provider();

@@ -35,11 +35,10 @@ import io.kay.events.route.Unheard;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A listener that would never be called refuses the start. */
-@FromTier(Tier.CI)
+@Slow
 @ExtendWith(OutputCaptureExtension.class)
 class UnheardTests {
 

@@ -39,15 +39,14 @@ import io.kay.events.autoconfigure.KayListenerAutoConfiguration;
 import io.kay.events.task.KayTasksAutoConfiguration;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.test.ActorTestKit;
 import io.kay.value.ConvertedBy;
 
 /** Classes, converted and absent values go from a transaction through a task and its result to a listener. */
-@FromTier(Tier.CI)
+@Slow
 class VisitTests {
 
     public static class Guest {

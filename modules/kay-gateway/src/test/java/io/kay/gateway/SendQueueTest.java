@@ -13,9 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.emit.SubscriberBudget.Backlog;
 
 class SendQueueTest {
@@ -66,7 +65,7 @@ class SendQueueTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void onlyTheLatestWaits() throws InterruptedException {
         queue.hand(this);
         for (int i = 0; i < 100_000; i++) {
@@ -119,9 +118,9 @@ class SendQueueTest {
 
     /** What is left out was replaced, and nothing overtakes another message to the same recipient. */
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void inAnyMixtureNoMessageOvertakesAnother() {
-        Seeds.of(SendQueueTest.class, 300, 2_000, 2_000).forEach(seed -> {
+        Seeds.of(SendQueueTest.class, 300, 2_000).forEach(seed -> {
             Random random = new Random(seed);
             SendQueueTest page = new SendQueueTest();
             page.queue.hand(page);

@@ -46,13 +46,12 @@ import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.imports.correction.Correction;
 import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 
-@FromTier(Tier.CI)
+@Slow
 @ExtendWith(OutputCaptureExtension.class)
 @DirtiesContext
 @SpringBootTest(classes = CorrectionTests.Application.class, webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,

@@ -11,8 +11,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.ImportLimits;
 import io.kay.imports.Imports;
 import io.kay.imports.KayImportAutoConfiguration;
@@ -20,7 +19,7 @@ import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 @KayTest(properties = "kay.import.max-size=1MB")
-@FromTier(Tier.CI)
+@Slow
 class ImportSliceTests {
 
     @Configuration(proxyBeanMethods = false)

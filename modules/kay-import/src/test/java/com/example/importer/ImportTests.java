@@ -46,8 +46,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.Import;
 import io.kay.imports.ImportException;
 import io.kay.imports.ImportException.Reason;
@@ -60,7 +59,7 @@ import io.kay.imports.ImportResult.Outcome;
 import io.kay.imports.Imports;
 
 /** Imports into a running system, without Spring. */
-@FromTier(Tier.CI)
+@Slow
 class ImportTests {
 
     private static final int ROWS = 2500;

@@ -21,14 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Real processes with commits, and with the 256 MB of heap that each {@link Pod} has. */
 @Timeout(900)
-@FromTier(Tier.CI)
+@Slow
 class KilledImportTests {
 
     private static final int ROWS = 60_000;
@@ -83,7 +82,6 @@ class KilledImportTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void afterAKillTwoPodsRepeatAtOnceAndSpawnEachRowOnce() throws IOException {
         assumeTrue(DockerClientFactory.instance().isDockerAvailable(), "needs Docker");
         postgres = new PostgreSQLContainer("postgres:17");
@@ -103,7 +101,6 @@ class KilledImportTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aMillionRowsFitTheHeap() throws IOException {
         int rows = 1_000_000;
         Kind.write(folder.resolve("rows.csv"), rows);

@@ -8,19 +8,17 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.ImportException;
 import io.kay.imports.ImportResult;
 import io.kay.imports.Imports;
 import io.kay.test.ActorTestKit;
 
-@FromTier(Tier.CI)
+@Slow
 class SeededImportTests {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.SOAK)
     void crashesAtAnyStepSpawnNobodyTwiceAndHideNoRefusal(Kind kind) {
         int rows = 100;
         int[] stops = {0};
@@ -47,7 +45,6 @@ class SeededImportTests {
 
     @ParameterizedTest
     @EnumSource
-    @FromTier(Tier.SOAK)
     void instancesSpreadOverTheDomainsAndAnyMachineKnowsTheRecord(Kind kind) {
         int rows = 8 * 1024;
         ActorTestKit.of(Item.class, Visit.class).settings(Imports::addTo).machines(3).seeds(1, kay -> {

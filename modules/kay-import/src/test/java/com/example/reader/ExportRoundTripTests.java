@@ -38,14 +38,13 @@ import io.kay.ActorSystem;
 import io.kay.Answer;
 import io.kay.Id;
 import io.kay.KeyAddress;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.read.ReadOptions;
 
 /** What the endpoint exports, in each of its formats, reads as the births that made the instances. */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.SOAK)
+@Slow
 class ExportRoundTripTests {
 
     private static final List<String> TEXTS = List.of("", "=1+1", "'=1+1", "''", "'", "'t Hart", "-1", "+49 30", "@a",

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.imports.ImportProblem;
 import io.kay.imports.read.ReadOptions;
@@ -304,7 +303,7 @@ class SavedFilesTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aRowBeyondTheLimitsEndsTheReading() {
         assertThat(Stream.of(endless("", "x"), endless(HEADER, "x"), endless(HEADER + "\"", "x\n"),
                 endless(HEADER, "\"" + "x\n".repeat(500) + "\","), endless("{\"sku\":\"", "x"),
@@ -321,7 +320,7 @@ class SavedFilesTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void damagedFilesGiveProblemsAndNoOtherException() {
         Random random = new Random(1);
         String signs = "\",;\t\r\n{}[]:.-+eE0 \\'\0";

@@ -28,11 +28,10 @@ import io.kay.AskTimeoutException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.correction.Correction;
 
-@FromTier(Tier.CI)
+@Slow
 class SlowCorrectionTests {
 
     private static final Semaphore ENTERED = new Semaphore(0);

@@ -24,13 +24,12 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.util.StringUtils;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.imports.KayImportEndpointAutoConfiguration;
 
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
+@Slow
 class ImportOverHttpTests {
 
     private static final String ENABLED = "management.endpoint.kay.import.enabled=true";

@@ -20,9 +20,7 @@ import io.kay.SnapshotException;
 import io.kay.annotation.ActorType;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.remote.Pace;
@@ -31,8 +29,7 @@ import io.kay.internal.storage.start.StateLocation;
 import io.kay.remote.ClaimedDomain;
 
 /** The tables keep the state from before a start that drops values, for its time. */
-@FromTier(Tier.SOAK)
-@Guards("storage")
+@Slow
 class BeforeUpgradeTest extends StoreFixture {
 
     private static final String COPIES = "kay_file where name like 'before-upgrade/%'";

@@ -32,16 +32,14 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.DomainLostException;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 import io.kay.jdbc.Account.Transfer;
 
 /** Three processes run a bank with bugs under the policy undo. Its books are compared with what customers were told. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(3600)
 @Testcontainers(disabledWithoutDocker = true)
-@Guards("storage")
 class BuggyBankTest {
 
     private static final int ACCOUNTS = 100;
@@ -90,7 +88,7 @@ class BuggyBankTest {
                 .toList();
         awaitTransfers();
 
-        int kills = Tier.count(1, 2, 25);
+        int kills = Effort.count(1, 2);
         for (int kill = 0; kill < kills; kill++) {
             phase.incrementAndGet();
             serving.remove(kill % BankMain.PODS).pod().close();

@@ -10,13 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.door.Lease;
 import io.kay.remote.ClaimedDomain;
 
 /** These claims have no writer, whose own check each second might notice a change first. */
-@FromTier(Tier.CI)
+@Slow
 class ClaimCheckTest extends StoreFixture {
 
     private final ClaimCheck check = new ClaimCheck();

@@ -23,14 +23,13 @@ import io.kay.cluster.FixedDomains;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.OrderedIndex;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
 
 /** A query of committed state needs no cut. One statement confirms the claims of all its domains in a process. */
-@FromTier(Tier.CI)
+@Slow
 class ConfirmedQueriesTest extends StoreFixture {
 
     private static final int DOMAINS = 8;

@@ -19,11 +19,10 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A read of committed state needs no cut. It waits only until the database has confirmed the claim. */
-@FromTier(Tier.CI)
+@Slow
 class ConfirmedReadsTest extends StoreFixture {
 
     private static final Semaphore BLOCKED = new Semaphore(0);

@@ -23,12 +23,11 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.remote.ClaimedDomain;
 
 /** What an operator reads when the database fails. */
-@FromTier(Tier.CI)
+@Slow
 class DatabaseProblemsTest extends StoreFixture {
 
     private static final String SECRET = "s3cret";
@@ -161,7 +160,6 @@ class DatabaseProblemsTest extends StoreFixture {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aMissingStandbyIsNamedToCallsAndToAStart() {
         JdbcStore store = store(database, settings().timeout(AT_ONCE));
         ClaimedDomain claim = store.claim(0, 0);

@@ -13,11 +13,10 @@ import io.kay.KeyAddress;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What was erased leaves all tables and the cache. Values begin with a mark, which is searched for. */
-@FromTier(Tier.CI)
+@Slow
 class ErasedRowsTest extends MarkFixture {
 
     private static final String STAYS = "stays";

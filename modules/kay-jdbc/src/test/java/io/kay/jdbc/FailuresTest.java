@@ -23,14 +23,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.door.Lease;
 import io.kay.jdbc.DatabaseProxy.Fault;
 import io.kay.remote.ClaimedDomain;
 
 /** What happens when an owner, the network or the database fails. */
-@FromTier(Tier.CI)
+@Slow
 class FailuresTest extends StoreFixture {
 
     private static final String MARK = "marked commit";

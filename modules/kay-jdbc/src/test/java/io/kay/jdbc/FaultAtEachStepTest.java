@@ -32,37 +32,29 @@ import io.kay.Id;
 import io.kay.KayException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Relay.Fault;
 import io.kay.fixtures.Relay.Step;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * The network drops, delays or forgets a connection at each step of an operation. A rehearsal without a fault counts
- * the steps, so no list has to follow the statements. CI takes a few cases by its seed, the soak tier all of a
- * login, a claim, a commit and a snapshot, and more of the others.
+ * the steps, so no list has to follow the statements. The seed picks two cases of each operation, and more with
+ * {@code -Dtest.effort}.
  */
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.SOAK)
-@Guards("storage")
+@Slow
 class FaultAtEachStepTest {
 
     /** A case has up to three stores with three connections each, besides those that it has abandoned. */
     private static final int LANES = 14;
-    private static final int CASES_IN_CI = 2;
-    private static final int CASES_OF_RARE_OPERATIONS = 14;
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     @TempDir Path temp;
 
     private enum Operation {
         LOGIN, CLAIM, COMMIT, SNAPSHOT, EXPORT, FIRST_START, IMPORT;
-
-        boolean isRare() {
-            return this == EXPORT || mayOutlastAStart();
-        }
 
         /** Nobody may end its abandoned transaction, so starts fail until the server does, after a minute. */
         boolean mayOutlastAStart() {
@@ -84,9 +76,7 @@ class FaultAtEachStepTest {
     Stream<DynamicTest> kayRecoversAndNothingAcknowledgedIsLostOrRepeated() throws IOException {
         List<Case> cases = new ArrayList<>();
         for (Operation operation : Operation.values()) {
-            if (Tier.SOAK.runs() || !operation.mayOutlastAStart()) {
-                cases.addAll(cases(operation));
-            }
+            cases.addAll(cases(operation));
         }
         ExecutorService lanes = Executors.newFixedThreadPool(LANES);
         List<DynamicTest> tests = new ArrayList<>();
@@ -105,7 +95,7 @@ class FaultAtEachStepTest {
         }
         assertThat(cases).as("a request and its answer, with each fault").hasSizeGreaterThanOrEqualTo(6);
         Collections.shuffle(cases, new Random(Seeds.first()));
-        int count = Tier.count(CASES_IN_CI, CASES_IN_CI, operation.isRare() ? CASES_OF_RARE_OPERATIONS : cases.size());
+        int count = Effort.count(2, 2);
         return cases.subList(0, Math.min(count, cases.size()));
     }
 

@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 import io.kay.Actors;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The alert for a slow database rests on the time of the flushes. */
-@FromTier(Tier.CI)
+@Slow
 class FlushTimeTest extends StoreFixture {
 
     @Test

@@ -16,13 +16,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Relay;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.door.Lease;
 
 /**
@@ -32,11 +31,10 @@ import io.kay.internal.door.Lease;
  * <p>An owner with a change that it cannot commit holds back the reads of that change, whatever its lease says. So the writers
  * rest before some of the faults, and then only the lease stands between a former owner and a stale answer.
  */
-@FromTier(Tier.CI)
+@Slow
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
 @Timeout(3600)
 @ExtendWith(OneAtATime.class)
-@Guards("storage")
 class FreshReadsUnderFaultsTest extends OdometerFixture {
 
     private static final Logger LOG = LoggerFactory.getLogger(FreshReadsUnderFaultsTest.class);
@@ -70,7 +68,7 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
         tell(processes.getFirst(), "open");
         tell(processes.getFirst(), "claim");
         awaitProgress();
-        int takeovers = Tier.count(3, 3, 30);
+        int takeovers = Effort.count(3, 3);
 
         for (int round = 0; round < takeovers; round++) {
             Pod former = processes.get(round % 2);
@@ -97,15 +95,13 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void podsAreFrozenAndCutOffFromTheDatabase() throws IOException, InterruptedException {
         runPods(2, List.of(Fault.SHORT_FREEZE, Fault.LONG_FREEZE_AND_SILENCE), 1);
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void threePodsSufferEachFaultWithAndWithoutWriters() throws IOException, InterruptedException {
-        runPods(3, List.of(Fault.values()), Tier.count(2, 2, 2));
+        runPods(3, List.of(Fault.values()), Effort.count(2, 2));
     }
 
     private void runPods(int count, List<Fault> faults, int rounds) throws IOException, InterruptedException {

@@ -18,16 +18,13 @@ import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.start.StateLocation;
 import io.kay.remote.ClaimedDomain;
 
-@FromTier(Tier.CI)
-@Guards("storage")
+@Slow
 class ImportExportTest extends StoreFixture {
 
     private static final Path OF_ENGINE = Path.of("../../kay-engine/src/test/resources/stored");
@@ -103,7 +100,6 @@ class ImportExportTest extends StoreFixture {
     /** The engine's tests open these very bytes. */
     @ParameterizedTest
     @MethodSource("stored")
-    @FromTier(Tier.SOAK)
     void whatEarlierVersionsStoredComesBackByteForByte(Path stored) throws IOException {
         copyToSource(stored);
 

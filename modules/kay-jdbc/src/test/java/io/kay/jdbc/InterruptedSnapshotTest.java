@@ -19,17 +19,17 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.remote.Pace;
 import io.kay.jdbc.Notebook.Step;
 
 /**
  * A snapshot is uploaded and its predecessor removed in many steps, and its owner may die or be deposed at each. A rehearsal
- * counts the steps. CI takes one of the upload and one of the removal by its seed, and the soak tier all.
+ * counts the steps. The seed picks one of the upload and one of the removal, and more with {@code -Dtest.effort}.
  */
-@FromTier(Tier.CI)
+@Slow
 class InterruptedSnapshotTest extends MarkFixture {
 
     private static final String[] ERASED = {Notebook.IN_SNAPSHOT, Notebook.IN_LOG};
@@ -51,7 +51,10 @@ class InterruptedSnapshotTest extends MarkFixture {
     private Stream<DynamicTest> atSteps(ThrowingConsumer<Step> test) {
         Random random = new Random(Seeds.first());
         return DynamicTest.stream(Stream.of(steps(false), steps(true))
-                .flatMap(all -> Tier.SOAK.runs() ? all.stream() : Stream.of(all.get(random.nextInt(all.size())))),
+                .flatMap(all -> random.ints(0, all.size())
+                        .distinct()
+                        .limit(Math.min(Effort.count(1, 1), all.size()))
+                        .mapToObj(all::get)),
                 Step::toString, step -> {
                     sql("drop schema if exists " + schema + " cascade");
                     test.accept(step);

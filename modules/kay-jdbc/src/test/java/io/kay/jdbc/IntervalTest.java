@@ -12,11 +12,10 @@ import org.junit.jupiter.api.Test;
 import io.kay.Id;
 import io.kay.commits.CommitSync;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Commits in PostgreSQL with {@code sync=interval}. */
-@FromTier(Tier.CI)
+@Slow
 class IntervalTest extends StoreFixture {
 
     private Engine start(JdbcStore store, Duration interval) {

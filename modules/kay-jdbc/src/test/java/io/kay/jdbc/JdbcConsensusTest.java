@@ -23,11 +23,10 @@ import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.Consensus;
 import io.kay.cluster.Discovery;
 import io.kay.cluster.PodEntry;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.remote.ClaimedDomain;
 
-@FromTier(Tier.SOAK)
+@Slow
 class JdbcConsensusTest extends StoreFixture {
 
     private static final String ACCEPT = "delete from kay_entry where token = 2";

@@ -19,12 +19,11 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.transaction.Transactions;
 
 /** On a pod, beans use a system that has no instances itself, so their sends take other ways than in one process. */
-@FromTier(Tier.CI)
+@Slow
 class JoinedSendsOnPodsTest extends StoreFixture {
 
     private static final Duration DAY = Duration.ofDays(1);

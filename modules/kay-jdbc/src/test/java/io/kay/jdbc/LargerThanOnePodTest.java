@@ -31,16 +31,13 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Pods in containers with a memory limit and no swap. They get no setting for memory but that of their heap. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(3600)
 @EnabledOnOs(OS.LINUX) // the containers use the network of the host
 @Testcontainers(disabledWithoutDocker = true)
-@Guards({"storage", "kay-cluster"})
 class LargerThanOnePodTest {
 
     private static final Logger LOG = LoggerFactory.getLogger(LargerThanOnePodTest.class);

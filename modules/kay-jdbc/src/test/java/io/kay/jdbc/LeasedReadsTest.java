@@ -22,15 +22,14 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.door.Lease;
 import io.kay.query.Query;
 import io.kay.remote.ClaimedDomain;
 import io.kay.transaction.Transactions;
 
 /** A read of committed state needs no statement, and a successor waits until its predecessor can give no such answer. */
-@FromTier(Tier.CI)
+@Slow
 class LeasedReadsTest extends StoreFixture {
 
     private static final List<Integer> KEYS = IntStream.range(0, 12).boxed().toList();

@@ -19,14 +19,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.cluster.ClusterException;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.remote.ClaimedDomain;
 
 /** A commit of one domain may be an effect of any earlier commit of another. No server gets it without that cause. */
-@FromTier(Tier.CI)
-@Guards("storage")
+@Slow
 class LossTest extends StoreFixture {
 
     private static final String CAUSE = "the cause";
@@ -113,7 +110,6 @@ class LossTest extends StoreFixture {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aPodThatHasLostNothingWritesNoEffectOfWhatAnotherHasLost() throws IOException, SQLException {
         Pod sender = new Pod(0);
         Pod receiver = new Pod(1);
@@ -185,7 +181,6 @@ class LossTest extends StoreFixture {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void theWaitForAnOwnerThatNeverAnswersHasAnEnd() throws IOException {
         new Pod(0).store.close();
         Pod receiver = new Pod(1);
@@ -214,7 +209,6 @@ class LossTest extends StoreFixture {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aSnapshotDoesNotGoToAServerThatTheCommitsHaveNotReached() throws IOException, SQLException {
         ClaimedDomain sender = store(database, settings().domains(2)).claim(1, 1);
         DatabaseProxy network = closing(new DatabaseProxy());

@@ -29,13 +29,10 @@ import io.kay.cluster.Discovery;
 import io.kay.cluster.FixedDomains;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Two pods of a cluster, and a standby that takes over between a debit on one and its credit on the other. */
-@FromTier(Tier.SOAK)
-@Guards({"storage", "kay-cluster"})
+@Slow
 class LostTransferTest extends StoreFixture {
 
     /** Long, so that no pod is removed before a test says so. */

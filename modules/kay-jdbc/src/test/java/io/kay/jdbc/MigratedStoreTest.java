@@ -18,12 +18,11 @@ import io.kay.annotation.Key;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
 /** A migration that changes no layout, so only the stored list says that it has run. */
-@FromTier(Tier.CI)
+@Slow
 class MigratedStoreTest extends StoreFixture {
 
     abstract static class Jar {

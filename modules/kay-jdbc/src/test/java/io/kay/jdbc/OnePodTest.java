@@ -17,14 +17,13 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.IdFile;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.remote.ClaimedDomain;
 
-@FromTier(Tier.CI)
+@Slow
 class OnePodTest extends StoreFixture {
 
     @Test

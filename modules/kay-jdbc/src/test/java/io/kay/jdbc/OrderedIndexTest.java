@@ -20,8 +20,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.OrderedIndex;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
@@ -29,7 +28,7 @@ import io.kay.query.Ordering;
 import io.kay.query.Query;
 
 /** PostgreSQL is the oracle for the orders and ranges of an index. Its collation is "C", and texts have no surrogates. */
-@FromTier(Tier.CI)
+@Slow
 class OrderedIndexTest {
 
     @ActorType

@@ -21,15 +21,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.internal.storage.copy.DirectorySource;
 import io.kay.internal.storage.copy.StateCopy;
 import io.kay.jdbc.tables.Tables;
 
 /** A role without special rights writes the tables. They begin with ann=5 and bob=7, and then Ann gets one more. */
-@FromTier(Tier.CI)
+@Slow
 @SuppressWarnings("UnusedVariable") // the tables read the fields
 class OwnedTablesTest extends StoreFixture {
 

@@ -30,13 +30,10 @@ import io.kay.cluster.FixedDomains;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A pod with eight domains, which share their statements but not their fates. */
-@FromTier(Tier.CI)
-@Guards("storage")
+@Slow
 class PodRoundsTest extends StoreFixture {
 
     private static final int DOMAINS = 8;
@@ -130,7 +127,6 @@ class PodRoundsTest extends StoreFixture {
 
     /** Meanwhile the commit of the blocked domain runs out of patience, and is tried again. */
     @Test
-    @FromTier(Tier.SOAK)
     void theyGoOnForTenSeconds() {
         block(Duration.ofSeconds(10));
     }

@@ -15,11 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.postgresql.ds.PGSimpleDataSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** kay behind PgBouncer in transaction mode. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(300)
 class PoolerTest extends RoleFixture {
 
@@ -96,7 +95,6 @@ class PoolerTest extends RoleFixture {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aPodHandsItsDomainsToTheNext() throws IOException {
         PGSimpleDataSource pooled = pooled(Postgres.port());
         BankPod first = closing(new BankPod("first", true, temp, pooled, schema));

@@ -21,12 +21,11 @@ import org.postgresql.ds.PGSimpleDataSource;
 import io.kay.Id;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.remote.ClaimedDomain;
 
 /** Each refusal names the way out and changes no row. */
-@FromTier(Tier.CI)
+@Slow
 class RefusalsTest extends StoreFixture {
 
     private DataSource newRole() {
@@ -53,7 +52,6 @@ class RefusalsTest extends StoreFixture {
                     delete from kay_snapshot                                 | continues a snapshot that is missing
                     update kay_file set body = ''                            | in kay_file is damaged
                     """)
-    @FromTier(Tier.SOAK)
     void tablesThatAreForeignOrDamagedAreRefused(String change, String refusal) {
         try (JdbcStore store = store()) {
             Engine system = start(store);

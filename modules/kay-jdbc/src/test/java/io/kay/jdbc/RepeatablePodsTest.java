@@ -21,15 +21,12 @@ import io.kay.cluster.FixedDomains;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.CommandServer;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Three processes reach the state that one worker reaches. */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
 class RepeatablePodsTest {
 

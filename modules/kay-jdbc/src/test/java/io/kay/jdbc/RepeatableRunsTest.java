@@ -12,11 +12,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
 import io.kay.SnapshotSettings;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** One seed gives one final state. {@link RepeatablePodsTest} shows the same for pods. */
-@FromTier(Tier.CI)
+@Slow
 class RepeatableRunsTest {
 
     private static final long SEED = 42;

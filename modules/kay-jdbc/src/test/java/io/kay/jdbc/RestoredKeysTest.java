@@ -21,12 +21,11 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.value.GeneratedKey;
 
 /** No generated key comes twice when the tables go back to an older state, or one process grows into pods. */
-@FromTier(Tier.CI)
+@Slow
 class RestoredKeysTest extends StoreFixture {
 
     @ActorType

@@ -14,11 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What an administrator may do to kay's role and tables. Where a refusal names statements, they are enough. */
-@FromTier(Tier.SOAK)
+@Slow
 class RightsTest extends RoleFixture {
 
     private static final String FUNCTION =

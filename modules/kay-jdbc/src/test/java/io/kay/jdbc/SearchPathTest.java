@@ -11,11 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Without a schema in its settings, kay finds its state along the search path, and never begins empty beside it. */
-@FromTier(Tier.SOAK)
+@Slow
 class SearchPathTest extends RoleFixture {
 
     private static final String NEW = "create schema @_new authorization @; ";

@@ -13,12 +13,11 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.remote.ClaimedDomain;
 
 /** A download takes from the cache what is still right, and nothing else. */
-@FromTier(Tier.CI)
+@Slow
 class SecondDownloadTest extends StoreFixture {
 
     private static final long SUM = 3000 * 3001 / 2;

@@ -23,11 +23,10 @@ import org.postgresql.PGConnection;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** kay works with each setting of PostgreSQL and of its driver, or refuses the start. */
-@FromTier(Tier.CI)
+@Slow
 class SettingsTest extends RoleFixture {
 
     /** Name, an awkward value, and what kay's transactions have instead, if anything. */
@@ -166,7 +165,6 @@ class SettingsTest extends RoleFixture {
         });
     }
 
-    @FromTier(Tier.SOAK) // a minor release of the image may add one, which is no fault of a commit
     @Test
     void eachSettingOfASessionIsTriedOrJudged() {
         List<String> known = new ArrayList<>(TRIED.stream().map(Setting::name).toList());
@@ -194,7 +192,6 @@ class SettingsTest extends RoleFixture {
                 .allSatisfy(setting -> assertThat(inKay(session, setting.name)).isEqualTo(setting.forKay));
     }
 
-    @FromTier(Tier.SOAK)
     @ParameterizedTest
     @FieldSource("TRIED")
     void kayWorksWithEachAwkwardValue(Setting setting) {
@@ -208,7 +205,6 @@ class SettingsTest extends RoleFixture {
             "preferQueryMode=simple", "prepareThreshold=-1",
             "preferQueryMode=extendedForPrepared&prepareThreshold=0&binaryTransfer=false&stringtype=unspecified",
             "preferQueryMode=extendedCacheEverything&preparedStatementCacheQueries=0&currentSchema=nowhere"})
-    @FromTier(Tier.SOAK)
     void kayWorksWithTheDriversOptions(String options) throws SQLException {
         configure(options);
 

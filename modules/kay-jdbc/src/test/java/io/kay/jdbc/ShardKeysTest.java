@@ -22,14 +22,13 @@ import io.kay.annotation.Spawn;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.placement.ShardKey;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
 
 /** Where keys lie on pods, also on those that have grown from one process. */
-@FromTier(Tier.CI)
+@Slow
 class ShardKeysTest extends StoreFixture {
 
     private static final List<Shelf.Code> CODES =

@@ -31,15 +31,14 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.SnapshotException;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Relay;
 import io.kay.fixtures.Relay.Fault;
 import io.kay.fixtures.Relay.Step;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.remote.ClaimedDomain;
 
 /** Each wait for the database has an end. The cases mostly wait for timeouts, so they run side by side. */
-@FromTier(Tier.SOAK)
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
 class SilentNetworkTest {
 

@@ -24,13 +24,12 @@ import io.kay.Actors;
 import io.kay.NoSuchInstanceException;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.stale.StaleReads;
 
 /** While a test has locked the table of claims, no statement of kay ends. So what is answered then has needed none. */
-@FromTier(Tier.CI)
+@Slow
 class StaleReadsTest extends StoreFixture {
 
     private static final Duration HOUR = Duration.ofHours(1);

@@ -19,12 +19,9 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.DomainLostException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.SOAK)
-@Guards({"links", "kay-cluster", "kay-jdbc"})
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
 class StepsOnPodsTest {
 

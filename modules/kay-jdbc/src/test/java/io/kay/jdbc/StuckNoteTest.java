@@ -14,8 +14,7 @@ import io.kay.Id;
 import io.kay.SnapshotException;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.start.StuckNote;
 
@@ -39,7 +38,7 @@ class StuckNoteTest extends StoreFixture {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theNextPodSetsTheCallAsideAndTheOneAfterItDoesNot() {
         Engine next = nextPod();
         assertThatThrownBy(() -> add(next, ids.getFirst(), 10)).hasCauseInstanceOf(HandlerFailedException.class);
@@ -51,7 +50,7 @@ class StuckNoteTest extends StoreFixture {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aDamagedRowIsIgnored() {
         sql("update kay_file set body = set_byte(body, 20, 0) where name = 'stuck'");
 

@@ -17,14 +17,13 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.SubscriptionLostException.Reason;
 import io.kay.subscription.Subscriptions;
 
 /** An owner that does not reach its database cannot know whether a successor emits. */
-@FromTier(Tier.CI)
+@Slow
 class SubscribersInOutageTest extends StoreFixture {
 
     public record Call(String text) {}

@@ -28,15 +28,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.internal.storage.copy.StateCopy;
 import io.kay.jdbc.tables.Tables;
 import io.kay.value.ConvertedBy;
 
 /** Absent values, the JDK's classes, ordinary classes and converted values in the tables. */
-@FromTier(Tier.CI)
+@Slow
 class TableValuesTest extends StoreFixture {
 
     private static final ZonedDateTime TIME = ZonedDateTime.parse("2030-01-31T23:59:59.999999999+01:00[Europe/Rome]");

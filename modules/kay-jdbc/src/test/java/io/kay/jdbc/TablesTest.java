@@ -36,14 +36,13 @@ import io.kay.annotation.OnAlarm;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.internal.storage.copy.DirectorySource;
 import io.kay.internal.storage.copy.StateCopy;
 import io.kay.jdbc.tables.Tables;
 
-@FromTier(Tier.CI)
+@Slow
 class TablesTest extends StoreFixture {
 
     private static final String MARKER = "marker-4711";

@@ -24,11 +24,10 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.DomainLostException;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The leader's patience is an hour here, so only the evidence of a death can remove a pod. */
-@FromTier(Tier.CI)
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
 class TakeoverTest {
 

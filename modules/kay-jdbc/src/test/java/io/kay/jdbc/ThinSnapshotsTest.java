@@ -26,9 +26,8 @@ import io.kay.SnapshotSettings;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.CommitLogReader;
 import io.kay.internal.storage.file.Disk;
 import io.kay.jdbc.ShardKeysTest.Unplaced;
@@ -36,7 +35,7 @@ import io.kay.plain.Calls;
 import io.kay.query.Query;
 
 /** A takeover and a move keep the stored instances and their log, instead of saving them again. */
-@FromTier(Tier.CI)
+@Slow
 class ThinSnapshotsTest extends StoreFixture {
 
     private static final Path STORED = Path.of("src/test/resources/stored/thin/format-6");
@@ -101,7 +100,7 @@ class ThinSnapshotsTest extends StoreFixture {
 
     @Test
     void anyOrderOfTakeoversMovesAndSnapshotsKeepsAll() {
-        Seeds.of(ThinSnapshotsTest.class, 1, 2, 30).forEach(seed -> {
+        Seeds.of(ThinSnapshotsTest.class, 1, 2).forEach(seed -> {
             SplittableRandom random = new SplittableRandom(seed);
             for (int run = 0; run < 8; run++) {
                 try (JdbcStore store = store()) {

@@ -8,10 +8,9 @@ import javax.sql.DataSource;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class VacuumSettingsTest extends RoleFixture {
 
     /** The tables with the settings, and those of their large values. */

@@ -2,10 +2,9 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.SOAK)
+@Slow
 class AccessorClashesTest extends RefusalTest {
 
     private static final String ID = ".id: id() is the Id that kay gives each instance, so state cannot have this name;"

@@ -23,12 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An application is compiled against a library, and then runs with classes that were compiled apart. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class AssumptionsTest {
 
     private static final String FITS = "fits";
@@ -218,7 +217,6 @@ class AssumptionsTest {
             Order   | Base<Code>             | Base<String>                                | Base<String>
             Order   | pay(Payable.Pay pay)   | pay(Payable.Pay pay, World world)           | World
             """)
-    @FromTier(Tier.SOAK)
     void aChangedDeclarationIsRefused(String type, String before, String after, String shown) throws Exception {
         assertThat(start(changed(type, before, after, false), current)).contains("does not fit", shown);
     }
@@ -283,7 +281,6 @@ class AssumptionsTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void allSamplesFitTheirOwnClasses() throws Exception {
         for (String directory : List.of("example", "golden/sources")) {
             Path root = Path.of("src", "test", "resources", directory);

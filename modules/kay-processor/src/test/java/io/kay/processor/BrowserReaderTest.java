@@ -2,11 +2,10 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Annotations for pages in browsers that cannot be meant. */
-@FromTier(Tier.CI)
+@Slow
 class BrowserReaderTest extends RefusalTest {
 
     private static final String TILE = """

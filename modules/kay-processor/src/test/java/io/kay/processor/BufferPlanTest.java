@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Which handlers are staged, and which are expected to write nothing. */
 class BufferPlanTest {
@@ -60,7 +59,7 @@ class BufferPlanTest {
             take(this);                                             | true  | false
             take(new Inner());                                      | true  | false
             """)
-    @FromTier(Tier.CI)
+    @Slow
     void theBodyDecides(String body, boolean staged, boolean readsOnly) throws IOException {
         Compiler.Outcome outcome =
                 new Compiler(temp).compile(Map.of("p/Base.java", BASE, "p/Car.java", CAR.formatted(body)));

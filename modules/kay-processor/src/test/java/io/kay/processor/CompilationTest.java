@@ -18,11 +18,10 @@ import javax.lang.model.element.TypeElement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What a build or an IDE compiles apart must be checked as if it were compiled at once. */
-@FromTier(Tier.CI)
+@Slow
 class CompilationTest {
 
     private static final String IMPORTS = "import io.kay.*; import io.kay.annotation.*;"

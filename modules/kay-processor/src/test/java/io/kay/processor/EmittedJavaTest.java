@@ -20,14 +20,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Above each method that emits Java stands a comment with the Java it emits, as it comes out for one of the samples. In
  * such a comment, {@code …} stands for code that is left out, and an empty line separates alternatives.
  */
-@FromTier(Tier.CI)
+@Slow
 class EmittedJavaTest {
 
     private static final Path SOURCES = Path.of("src", "main", "java", "io", "kay", "processor");

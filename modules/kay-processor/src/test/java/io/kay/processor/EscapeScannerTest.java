@@ -5,11 +5,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An actor object, its lists and its World belong to one handler call: who keeps them is told at the line. */
-@FromTier(Tier.CI)
+@Slow
 class EscapeScannerTest extends RefusalTest {
 
     private static final String ACTOR = """
@@ -76,7 +75,6 @@ class EscapeScannerTest extends RefusalTest {
             "Thread.startVirtualThread(() -> speed(1)); // here | speed() | Thread.startVirtualThread",
             "Thread.ofVirtual().start(() -> speed(1)); // here | speed() | Builder.start",
     })
-    @FromTier(Tier.SOAK)
     void whatAFunctionUsesThatRunsLater(String body, String what, String taker) {
         assertRefused(handler(body), refusal(what, taker));
     }

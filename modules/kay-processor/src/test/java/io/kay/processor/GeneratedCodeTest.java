@@ -21,14 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Compiles a city and runs what was generated for it. The tests of the generated code are compiled together with it,
  * because they use it without reflection as the engine does; they lie beside the city in the resources.
  */
-@FromTier(Tier.CI)
+@Slow
 class GeneratedCodeTest {
 
     private static final Path RESOURCES = Path.of("src", "test", "resources");
@@ -98,7 +97,6 @@ class GeneratedCodeTest {
     }
 
     @TestFactory
-    @FromTier(Tier.SOAK)
     Stream<DynamicTest> generatedCodeBehaves() throws Exception {
         Compiler.Outcome checks = new Compiler(temp).seeing(example)
                 .withoutProcessor()

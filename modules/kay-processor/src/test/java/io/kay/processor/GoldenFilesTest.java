@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * What the processor writes for one sample of each kind of actor, checked in to be read and compared. After a change that
@@ -32,7 +31,7 @@ class GoldenFilesTest {
     @TempDir private Path temp;
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void generatedCodeIsWhatWasCheckedIn() throws IOException {
         Compiler.Outcome outcome = new Compiler(temp).compile(files(GOLDEN.resolve("sources")));
         assertThat(outcome.all()).isEmpty();

@@ -2,11 +2,10 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The message of a handler is a class with the handler's name, which hides other classes in the generated code. */
-@FromTier(Tier.CI)
+@Slow
 class HiddenTypeNamesTest extends RefusalTest {
 
     @Test

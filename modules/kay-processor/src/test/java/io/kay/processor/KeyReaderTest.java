@@ -2,11 +2,10 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Keys that cannot be meant, and births that do not give one. */
-@FromTier(Tier.CI)
+@Slow
 class KeyReaderTest extends RefusalTest {
 
     /** An actor type with these members. */

@@ -2,10 +2,9 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class MessageReaderTest extends RefusalTest {
 
     private static final String ALLOWED = "; use a primitive, an enum, Id, String, BigDecimal, UUID,"

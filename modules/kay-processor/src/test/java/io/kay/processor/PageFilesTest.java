@@ -18,12 +18,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The files for pages, beside those that are checked in: see {@link GoldenFilesTest}. */
-@FromTier(Tier.SOAK)
+@Slow
 class PageFilesTest {
 
     private static final Path RESOURCES_OF_PAGES = Path.of("..", "kay-browser", "src", "main", "resources");

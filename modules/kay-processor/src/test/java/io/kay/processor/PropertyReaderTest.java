@@ -2,10 +2,9 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class PropertyReaderTest extends RefusalTest {
 
     private void assertStateRefused(String members, String... errors) {
@@ -176,7 +175,6 @@ class PropertyReaderTest extends RefusalTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void theLargestBoundIsAccepted() {
         assertAccepted("""
                 @ActorType

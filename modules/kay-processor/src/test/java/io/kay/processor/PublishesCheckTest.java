@@ -6,10 +6,9 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class PublishesCheckTest extends RefusalTest {
 
     private static final String IMPORT = "import io.kay.events.Publishes;\n";

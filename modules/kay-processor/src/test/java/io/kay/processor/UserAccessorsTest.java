@@ -10,11 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A codec says whether writing a message runs code of users: then the engine holds no lock meanwhile. */
-@FromTier(Tier.CI)
+@Slow
 class UserAccessorsTest {
 
     @TempDir private Path temp;

@@ -22,13 +22,12 @@ import org.springframework.util.FileSystemUtils;
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.SnapshotSettings;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.runs.Flu.Person;
 import io.kay.space.Layer;
 
 /** The files of a run in one process. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(600)
 class CheckpointsTest {
 

@@ -30,9 +30,7 @@ import io.kay.cluster.Discovery;
 import io.kay.cluster.FixedDomains;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.tick.Tickers;
 import io.kay.jdbc.JdbcConsensus;
 import io.kay.jdbc.JdbcStore;
@@ -41,8 +39,7 @@ import io.kay.query.Query;
 import io.kay.runs.Flu.Person;
 
 /** A run on pods in this process, which share the directory of its files. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "kay-cluster", "kay-jdbc"})
+@Slow
 @Testcontainers(disabledWithoutDocker = true)
 @Timeout(1200)
 class RunOnPodsTest {

@@ -33,15 +33,14 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.Discovery;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.tick.Tickers;
 import io.kay.query.Query;
 import io.kay.runs.Flu.Person;
 import io.kay.runs.RunStatus.State;
 
 /** Runs on three voters in this process, with real sockets and a disk each. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(900)
 class ThreeMachinesTest {
 
@@ -166,7 +165,6 @@ class ThreeMachinesTest {
     }
 
     /** The machine leaves in the middle of a tick of the second run of a sweep, and its program begins anew. */
-    @FromTier(Tier.SOAK)
     @ParameterizedTest
     @CsvSource({"c, false", "a, true", "b, true"})
     void aSweepOutlivesTheLossOfAMachine(String lost, boolean withStorage) throws IOException {

@@ -15,11 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystem;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A process that has only the engine, this module and their libraries. */
-@FromTier(Tier.CI)
+@Slow
 class WithoutSpringTest {
 
     private static final Pattern NEEDED = Pattern.compile(".*[/\\\\](kay-(engine|simulations)[/\\\\].*"

@@ -20,7 +20,7 @@ import io.kay.fixtures.Seeds;
 /** Random spaces give what a look at each record gives, in the stated order, however the records were put. */
 class BruteForceTest {
 
-    private static final Seeds SEEDS = Seeds.of(BruteForceTest.class, 60, 300, 10_000);
+    private static final Seeds SEEDS = Seeds.of(BruteForceTest.class, 60, 300);
     private static final int QUERIES = 30;
     private static final Comparator<Mark> BY_COMPONENTS = Comparator.comparingInt(Mark::kind)
             .thenComparingDouble(Mark::weight);

@@ -13,14 +13,13 @@ import com.sun.management.ThreadMXBean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Only the JIT's second tier dissolves objects, so this runs in a JVM of its own. There, {@code -Xbatch} makes the one
  * thread wait for each compilation, so that load does not change what is inlined.
  */
-@FromTier(Tier.CI)
+@Slow
 class GarbageTest {
 
     @Test

@@ -59,13 +59,12 @@ import io.kay.RefusedException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.Refusal;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.sse.EventStreams;
 
 /** Futures, Monos and streams behind filters that read a token. The tests of this module have Spring Security. */
-@FromTier(Tier.CI)
+@Slow
 @SpringBootTest(classes = TokenFiltersTests.Application.class,
         webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"server.address=127.0.0.1", "kay.ask.timeout=60s"})

@@ -33,12 +33,11 @@ import org.springframework.security.web.server.SecurityWebFilterChain;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The endpoint's queries, streams and exports behind Spring Security, which only this module's tests have. */
 @Timeout(300)
-@FromTier(Tier.SOAK)
+@Slow
 class SecuredRoutesTests {
 
     @SpringBootConfiguration(proxyBeanMethods = false)

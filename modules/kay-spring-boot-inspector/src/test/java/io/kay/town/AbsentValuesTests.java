@@ -21,12 +21,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestClient;
 
 import io.kay.Actors;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.actuate.repair.Timelines;
 
 /** Null, times and classes in the endpoint and on the page. Visit 1 is booked, and visit 2 is not. */
-@FromTier(Tier.CI)
+@Slow
 class AbsentValuesTests {
 
     private static final ZonedDateTime TIME = ZonedDateTime.parse("2024-07-01T09:30+02:00[Europe/Oslo]");
@@ -135,7 +134,6 @@ class AbsentValuesTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void thePageShowsThem() throws IOException {
         visits.of(3L).cancel();
         try (Browser browser = new Browser()) {

@@ -24,11 +24,10 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.Panic;
 import io.kay.ResumeAction;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A link leads to what it names, and an action changes exactly what its dialog names. */
-@FromTier(Tier.CI)
+@Slow
 class ActionsTests extends InBrowser {
 
     private static Town town;

@@ -13,11 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.Timer;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** One page for two machines. */
-@FromTier(Tier.SOAK)
+@Slow
 class ClusterTests extends InBrowser {
 
     private final int seed = FreePorts.two();

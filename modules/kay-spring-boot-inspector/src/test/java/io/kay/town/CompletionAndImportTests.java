@@ -20,11 +20,10 @@ import org.openqa.selenium.Keys;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.context.annotation.Bean;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The two views in which a user writes: a condition, and a file to import. */
-@FromTier(Tier.SOAK)
+@Slow
 class CompletionAndImportTests extends InBrowser {
 
     private static final String CRATES = "kay.packages=com.example.conditions";

@@ -8,11 +8,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The instances live on a machine that has joined later, so their keys lead to the other one first. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(300)
 class DiagnosisOnTwoMachinesTests extends DiagnosisCases {
 

@@ -27,13 +27,12 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Hold;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.reactive.ReactiveActorSystem;
 
 /** The diagnosis in one process, and its panel. */
 @Timeout(300)
-@FromTier(Tier.CI)
+@Slow
 class DiagnosisTests extends DiagnosisCases {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";

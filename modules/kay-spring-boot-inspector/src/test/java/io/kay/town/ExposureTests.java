@@ -14,10 +14,9 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class ExposureTests {
 
     private static ResponseEntity<String> get(String url) {
@@ -37,7 +36,6 @@ class ExposureTests {
     @ExtendWith(OutputCaptureExtension.class)
     @CsvSource({"management.endpoints.web.exposure.include=kay, 1", "management.endpoint.kayui.access=none, 0",
             "management.endpoint.kayui.access=read-only, 0"})
-    @FromTier(Tier.SOAK)
     void anInspectorThatIsNotExposedSaysSoOnce(String property, int times, CapturedOutput output) {
         Town.start(property, "logging.level.io.kay=info").close();
 

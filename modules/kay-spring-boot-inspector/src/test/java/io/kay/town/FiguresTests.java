@@ -16,13 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.UrlResource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.orders.Order;
 import io.kay.query.Query;
 
 /** 1,500 customers with one order each, from 22.42 to 37.41, and one more whose two orders are extreme. */
-@FromTier(Tier.SOAK)
+@Slow
 class FiguresTests extends InBrowser {
 
     private static final BigDecimal OUTLIER = new BigDecimal("12345678901234567.89");

@@ -34,14 +34,13 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.image.AtCut;
 
 /** The page while things happen around it: a session expires, a pod is lost, the application restarts. */
-@FromTier(Tier.SOAK)
+@Slow
 class InterruptionTests extends InBrowser {
 
     private static final String REFUND = "/actuator/kay/types/Purse/correct?handler=refund&name=n&reason=r"

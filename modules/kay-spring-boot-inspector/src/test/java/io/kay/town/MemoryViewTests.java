@@ -14,12 +14,11 @@ import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 
 import io.kay.Actors;
 import io.kay.PanicScope;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.spring.boot.health.KayHealthIndicator;
 
-@FromTier(Tier.SOAK)
+@Slow
 class MemoryViewTests extends InBrowser {
 
     @Test

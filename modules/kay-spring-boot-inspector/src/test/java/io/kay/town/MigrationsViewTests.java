@@ -10,11 +10,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.guests.after.Guest;
 
-@FromTier(Tier.SOAK)
+@Slow
 class MigrationsViewTests extends InBrowser {
 
     private static final String MARKUP = "<b id=injected>ann</b>";

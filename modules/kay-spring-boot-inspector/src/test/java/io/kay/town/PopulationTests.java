@@ -16,13 +16,10 @@ import org.springframework.core.io.UrlResource;
 
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A million cars, and the ways to one of them. */
-@FromTier(Tier.SOAK)
-@Guards("queries")
+@Slow
 class PopulationTests extends InBrowser {
 
     private static Town town;

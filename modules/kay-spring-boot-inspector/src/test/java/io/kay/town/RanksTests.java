@@ -13,13 +13,10 @@ import org.junit.jupiter.api.Test;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Hot, backlogged and large instances are found without knowing their type, and among a million in the picture. */
-@FromTier(Tier.SOAK)
-@Guards("queries")
+@Slow
 class RanksTests extends InBrowser {
 
     private static final String HOSTILE = "<img id=injected src=x onerror=alert(1)> \"'\u202e";

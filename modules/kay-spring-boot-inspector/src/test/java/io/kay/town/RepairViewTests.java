@@ -21,12 +21,11 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.kay.ActorSystem;
 import io.kay.events.KayListener;
 import io.kay.events.KayTask;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The view of all that has failed, behind Spring Security with CSRF protection. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class RepairViewTests extends InBrowser {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";

@@ -25,13 +25,10 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An operator looks through a shop on two machines, from a browser in New York. */
-@FromTier(Tier.SOAK)
-@Guards("queries")
+@Slow
 class ResultsTests extends InBrowser {
 
     private static final String HOSTILE = "<img id=injected src=x onerror=alert(1)>\"'\u202e";

@@ -26,15 +26,14 @@ import org.springframework.web.client.RestClient;
 
 import io.kay.Actors;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.runs.Run;
 import io.kay.runs.RunBuilder;
 import io.kay.runs.RunFailedException;
 import io.kay.runs.RunStatus.State;
 
-@FromTier(Tier.CI)
+@Slow
 class RunsViewTests extends InBrowser {
 
     private static final String MARKUP = "<b id=injected>ann</b>";
@@ -146,7 +145,6 @@ class RunsViewTests extends InBrowser {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aFailedRunSaysWhyAndAClosedOneIsGone() throws IOException {
         try (Town town = Town.start(SEEDLINGS, EXPOSED, WRITABLE)) {
             try (Run _ = failing(town).start()) {
@@ -163,7 +161,6 @@ class RunsViewTests extends InBrowser {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aStepThatOutlastsTheTimeoutMayStillTakeEffect() {
         CompletableFuture<Boolean> rain = new CompletableFuture<>();
         try (Town town = Town.start(SEEDLINGS, EXPOSED, WRITABLE, "management.endpoint.kay.timeout=100ms");
@@ -177,7 +174,6 @@ class RunsViewTests extends InBrowser {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void withoutItsEndpointItSaysWhatToExpose() {
         try (Town town = Town.start()) {
             browser.open(town.page("runs"));
@@ -186,7 +182,6 @@ class RunsViewTests extends InBrowser {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void eachMachineSaysWhatTheRunWaitsForAndWhoDrives(@TempDir Path data) {
         int seed = FreePorts.two();
         try (Town east = machine("east", seed, seed, data); Town west = machine("west", FreePorts.two(), seed, data)) {

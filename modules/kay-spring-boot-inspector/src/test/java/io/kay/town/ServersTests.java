@@ -23,11 +23,10 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.web.SecurityFilterChain;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The page wherever actuator can be: it draws a picture, reads a stream and changes something. */
-@FromTier(Tier.SOAK)
+@Slow
 class ServersTests extends InBrowser {
 
     /**

@@ -8,10 +8,9 @@ import java.io.IOException;
 import com.example.flock.Bird;
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class SlowBroadcastsTests extends InBrowser {
 
     @Test

@@ -15,12 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Actors;
 import io.kay.KayException;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The page shows what has happened: to an instance, between types, and in a failure. */
-@FromTier(Tier.CI)
+@Slow
 class TruthTests extends InBrowser {
 
     private static final String CAUSE = "Caused by: java.lang.NumberFormatException";
@@ -29,7 +28,7 @@ class TruthTests extends InBrowser {
 
     @Test
     void afterEachCallThePanelEqualsTheInstanceAndTheCountersEqualTheCalls() {
-        Seeds.of(TruthTests.class, 1, 1, 20).forEach(seed -> PanelRun.run(browser, data.resolve("seed-" + seed), seed));
+        Seeds.of(TruthTests.class, 1, 1).forEach(seed -> PanelRun.run(browser, data.resolve("seed-" + seed), seed));
     }
 
     @Test

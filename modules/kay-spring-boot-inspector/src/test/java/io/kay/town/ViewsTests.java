@@ -16,13 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.Panic;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.image.AtCut;
 import io.kay.internal.storage.save.Snapshots;
 
 /** The views of the whole system, and what they do with the application's text. */
-@FromTier(Tier.CI)
+@Slow
 class ViewsTests extends InBrowser {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)></td><script>alert(2)</script>";

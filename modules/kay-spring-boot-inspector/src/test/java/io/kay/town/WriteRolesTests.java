@@ -37,11 +37,10 @@ import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Tries each route of the reference, which {@code RoutesReferenceTest} keeps complete, so a new one is tried too. */
-@FromTier(Tier.CI)
+@Slow
 class WriteRolesTests {
 
     private static final String REFUSAL = "management.endpoint.kay.write-roles";

@@ -11,12 +11,11 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
-@FromTier(Tier.CI)
+@Slow
 class ParallelTests {
 
     /** Each method waits until another one runs, which must be one of the other class. */

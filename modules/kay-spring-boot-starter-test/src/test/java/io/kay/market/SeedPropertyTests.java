@@ -11,8 +11,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import io.kay.Actors;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.market.Stall.Open;
 import io.kay.market.Stall.Sell;
 import io.kay.spring.boot.test.KayTest;
@@ -20,7 +19,7 @@ import io.kay.test.ActorTestKit;
 
 @ExtendWith(OutputCaptureExtension.class)
 @KayTest(properties = "kay.test.seed=7")
-@FromTier(Tier.CI)
+@Slow
 class SeedPropertyTests {
 
     @Autowired ActorTestKit kay;

@@ -12,8 +12,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.market.Stall.Open;
 import io.kay.market.Stall.Sell;
 import io.kay.market.Stall.Sold;
@@ -21,7 +20,7 @@ import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 @KayTest(seed = 42)
-@FromTier(Tier.CI)
+@Slow
 class StallTests {
 
     @Autowired ActorTestKit kay;

@@ -55,13 +55,12 @@ import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.failure.Refusal;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.web.ByKey;
 import io.kay.web.IdempotencyKey;
 
 /** A controller of actors, as springdoc describes it and as Spring for GraphQL calls it. */
-@FromTier(Tier.CI)
+@Slow
 @DirtiesContext
 @SpringBootTest(classes = ApiTests.Application.class, webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"server.address=127.0.0.1", "spring.graphql.schema.locations=classpath:api/",

@@ -46,15 +46,14 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 /** Constraints on state and on results hold after each call, as they do at a flush in JPA. */
 @KayTest(properties = "kay.test.commits=true")
-@FromTier(Tier.CI)
+@Slow
 class StateValidationTests {
 
     @SpringBootApplication

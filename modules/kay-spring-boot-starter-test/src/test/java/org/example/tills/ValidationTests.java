@@ -25,15 +25,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 /** Constraints on parameters hold wherever a call is made. */
 @KayTest(properties = {"kay.failures.policy=undo", "kay.test.commits=true"})
-@FromTier(Tier.CI)
+@Slow
 class ValidationTests {
 
     @SpringBootApplication

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.kay.Id;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.OrderedIndex;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
@@ -29,7 +28,7 @@ import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 
 /** A list compares eight bytes of each key first. Its order is exact also where different keys share these. */
-@FromTier(Tier.CI)
+@Slow
 class CloseKeysTest {
 
     private static final int SAMPLES = 240;

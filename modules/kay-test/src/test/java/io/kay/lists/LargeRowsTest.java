@@ -15,15 +15,14 @@ import org.junit.jupiter.api.Test;
 import io.kay.Actors;
 import io.kay.PanicScope;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.query.QueryPage;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** An ordered list merges the keys of all partitions first, and then reads only the rows that it returns. */
-@FromTier(Tier.CI)
+@Slow
 class LargeRowsTest {
 
     private static final int LETTERS = 2000;

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Actors;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
@@ -29,7 +28,7 @@ import io.kay.query.Query;
 import io.kay.query.QueryPage;
 import io.kay.test.ActorTestKit;
 
-@FromTier(Tier.CI)
+@Slow
 class ListsTest {
 
     private static final int POSTS = 1500;

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.DomainCalls;
 import io.kay.internal.link.stream.Domains;
 import io.kay.internal.link.stream.Location;
@@ -27,7 +26,7 @@ import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
 
 /** Four domains, of which two run on each machine. The first one asks. */
-@FromTier(Tier.CI)
+@Slow
 class MachinesTest {
 
     private final Simulation simulation = Simulation.inOrder();

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actors;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.lists.Probe.Phase;
 import io.kay.lists.Probe.Values;
 import io.kay.query.Group;
@@ -40,7 +39,7 @@ import io.kay.query.Summary;
 import io.kay.test.ActorTestKit;
 
 /** Lists and groups of thousands of rows with extreme values are those that Java finds. */
-@FromTier(Tier.CI)
+@Slow
 class ManyRowsTest {
 
     private static final int PROBES = 2500;

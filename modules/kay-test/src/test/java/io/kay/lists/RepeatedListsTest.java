@@ -15,15 +15,14 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.Actors;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.query.Query;
 import io.kay.query.QueryPage;
 import io.kay.test.ActorTestKit;
 
 /** A list that is asked for again reads no row beyond the place where it has ended before, and still misses none. */
-@FromTier(Tier.CI)
+@Slow
 class RepeatedListsTest {
 
     private static final int ESSAYS = 200;

@@ -16,12 +16,11 @@ import org.junit.jupiter.api.Test;
 import io.kay.Actors;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Real threads can interleave within a turn, which a simulation cannot. */
-@FromTier(Tier.CI)
+@Slow
 class SumsOnThreadsTest {
 
     private static final int FUNDS = 5000;

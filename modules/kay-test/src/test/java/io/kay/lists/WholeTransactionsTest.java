@@ -23,8 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Actors;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.stream.Domains;
 import io.kay.internal.link.stream.Location;
 import io.kay.internal.link.stream.Topology;
@@ -35,7 +34,7 @@ import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
 
 /** A query sees each transaction whole or not at all. Each domain is a machine, and the test can hold their calls back. */
-@FromTier(Tier.CI)
+@Slow
 class WholeTransactionsTest {
 
     private static final int FUNDS = 24;

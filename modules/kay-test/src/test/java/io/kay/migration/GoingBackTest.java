@@ -33,13 +33,12 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** The classes are releases of one actor type, which open one directory in any order. */
-@FromTier(Tier.CI)
+@Slow
 class GoingBackTest {
 
     @TempDir private Path directory;

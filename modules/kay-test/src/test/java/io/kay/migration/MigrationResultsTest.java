@@ -24,11 +24,10 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Each class is a release that follows {@link First}, and drops the fields that its test does not need. */
-@FromTier(Tier.CI)
+@Slow
 class MigrationResultsTest {
 
     @TempDir private Path directory;

@@ -13,13 +13,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Shows that {@link ReleaseRun} notices faults in going back and forward, and after a skipped release. */
-@FromTier(Tier.SOAK)
-@Guards("storage")
+@Slow
 class PlantedReleaseFaultsTest {
 
     private static final int SEEDS = 40;

@@ -10,24 +10,20 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
-@Guards("storage")
+@Slow
 class ReleaseRunsTest {
 
     @TempDir private Path directory;
 
     @Test
     void eachWayEndsWithTheValuesOfTheStraightOne() {
-        Seeds.of(ReleaseRunsTest.class, 1, 3, 300).forEach(seed -> ReleaseRun.run(directory, seed));
+        Seeds.of(ReleaseRunsTest.class, 1, 3).forEach(seed -> ReleaseRun.run(directory, seed));
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void theWaysTakeEachKindOfStep() throws IOException {
         Set<String> steps = new HashSet<>();
         for (long seed = 0; seed < 40; seed++) {

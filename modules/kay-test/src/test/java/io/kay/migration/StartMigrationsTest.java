@@ -42,9 +42,8 @@ import io.kay.annotation.OnAlarm;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.index.Index;
 import io.kay.query.Condition;
@@ -54,7 +53,7 @@ import io.kay.transaction.Unique;
 import io.kay.upgrade.Backfill;
 
 /** The classes are releases of one actor type, which open one directory in turn. */
-@FromTier(Tier.CI)
+@Slow
 class StartMigrationsTest {
 
     @TempDir private Path directory;

@@ -24,13 +24,12 @@ import reactor.core.publisher.Flux;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 
 /** A watched query records its result for all viewers, and that must change no value. */
-@FromTier(Tier.CI)
+@Slow
 class WatchedValuesTest {
 
     record Point(double x, float y) {}

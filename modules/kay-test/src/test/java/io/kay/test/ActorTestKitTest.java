@@ -15,9 +15,7 @@ import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.NoSuchInstanceException;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.SimulationFaults;
 import io.kay.test.Buyer.Enter;
 import io.kay.test.Buyer.Later;
@@ -32,8 +30,7 @@ import io.kay.test.Shop.Open;
 import io.kay.test.Shop.Order;
 import io.kay.test.Shop.Parcel;
 
-@FromTier(Tier.SOAK)
-@Guards({"main", "assembly"})
+@Slow
 class ActorTestKitTest {
 
     private static final int SEEDS = 100;

@@ -21,11 +21,10 @@ import io.kay.PanickedException;
 import io.kay.Timer;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Crashes as a user's test sees them. */
-@FromTier(Tier.CI)
+@Slow
 class CrashesTest {
 
     private static final Till.Sell SELL = new Till.Sell();

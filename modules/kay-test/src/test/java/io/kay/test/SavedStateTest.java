@@ -19,12 +19,11 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
 /** A state that one release has saved, opened by the next. */
-@FromTier(Tier.CI)
+@Slow
 class SavedStateTest {
 
     @ActorType(name = "Member")

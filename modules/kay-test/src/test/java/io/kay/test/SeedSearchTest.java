@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.Bank.Found;
 import io.kay.test.Customer.Buy;
 import io.kay.test.Customer.Enter;
@@ -65,7 +64,7 @@ class SeedSearchTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void manySeedsDoNotShowIt() {
         int refused = 0;
         for (long seed = 0; seed < 200; seed++) {

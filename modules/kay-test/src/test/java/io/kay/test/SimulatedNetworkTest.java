@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.AskTimeoutException;
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.Buyer.Enter;
 import io.kay.test.Buyer.Later;
 import io.kay.test.Buyer.Parcels;
@@ -25,7 +24,7 @@ import io.kay.test.Shop.Order;
 import io.kay.test.Shop.Parcel;
 
 /** Tests with several machines. */
-@FromTier(Tier.CI)
+@Slow
 class SimulatedNetworkTest {
 
     private static final int SEEDS = 50;

@@ -50,13 +50,12 @@ import io.kay.annotation.MaxLength;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.KilledJournals;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.value.ConvertedBy;
 
 /** What absent values, forms, classes and packed values may become in the next version of an actor. */
-@FromTier(Tier.CI)
+@Slow
 class ChangedValuesTest {
 
     enum Role { ADMIN, GUEST }

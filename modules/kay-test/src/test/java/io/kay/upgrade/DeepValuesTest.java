@@ -30,15 +30,14 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
 /**
  * Values have at most 256 levels, and deeper ones of Fir are still converted. {@code values-fir.zip} has a {@link
  * Forum} with a thread of 3,000 posts, a fee of -5, and one visit at the offset -08:00 of the {@link ChangingZone}.
  */
-@FromTier(Tier.CI)
+@Slow
 class DeepValuesTest {
 
     @TempDir private Path directory;

@@ -30,11 +30,10 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A stored map finds its keys by {@code equals}, although it stores their texts. */
-@FromTier(Tier.CI)
+@Slow
 class EqualKeysTest {
 
     @TempDir private Path directory;

@@ -37,8 +37,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Index;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
@@ -47,7 +46,7 @@ import io.kay.transaction.Unique;
 import io.kay.upgrade.ChangedValuesTest.Places;
 
 /** The changes of a type that need no code, at each depth, and the refusals of all others. */
-@FromTier(Tier.CI)
+@Slow
 class LosslessChangesTest {
 
     enum Level { IRON, GOLD, SILVER }

@@ -33,12 +33,11 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
 /** What is stored gets a value for a new field from the code of the release, or the start is refused. */
-@FromTier(Tier.CI)
+@Slow
 class NewFieldsTest {
 
     @TempDir private Path directory;

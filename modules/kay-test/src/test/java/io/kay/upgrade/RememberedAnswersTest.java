@@ -20,11 +20,10 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A request that is repeated after a release takes effect once, and its answer has no invented part. */
-@FromTier(Tier.CI)
+@Slow
 class RememberedAnswersTest {
 
     private static final String PAY = "RememberedAnswersTest.First.Pay";

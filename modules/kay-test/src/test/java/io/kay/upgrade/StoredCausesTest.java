@@ -10,11 +10,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Opens a parked message whose exception has causes. Snapshot format 8 has added their texts to its evidence. */
-@FromTier(Tier.CI)
+@Slow
 class StoredCausesTest {
 
     @ActorType

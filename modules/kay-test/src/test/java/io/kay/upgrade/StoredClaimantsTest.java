@@ -30,8 +30,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 import io.kay.simulation.CrashingDomains.Domain;
 import io.kay.transaction.Taken;
@@ -41,7 +40,7 @@ import io.kay.transaction.Unique;
  * Follows the step "Replace Claimant" of {@code UPGRADING.md} on two domains that were killed while changes of unique
  * values waited. The zip file also has the program that wrote it.
  */
-@FromTier(Tier.CI)
+@Slow
 class StoredClaimantsTest {
 
     private static final String FILE = "claimants-ginkgo.zip";

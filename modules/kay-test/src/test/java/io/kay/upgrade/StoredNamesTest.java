@@ -28,8 +28,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.domain.DomainListener;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.message.MessageTypes;
 import io.kay.internal.route.OtherDomains;
@@ -47,7 +46,7 @@ import io.kay.value.GeneratedKey;
  * Stored files name some classes of the engine. This opens two killed domains that have each of them in use, so it
  * fails if one moves without keeping its stored name. {@link StoredRetriesTest} does that for {@code Overtaken}.
  */
-@FromTier(Tier.CI)
+@Slow
 class StoredNamesTest {
 
     private static final String FILE = "names-8.zip";

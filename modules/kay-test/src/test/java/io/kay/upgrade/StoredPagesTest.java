@@ -21,11 +21,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The pages of large collections and the hashes of their sets are a stored format, which Elm must not open. */
-@FromTier(Tier.CI)
+@Slow
 class StoredPagesTest {
 
     private static final int SIZE = 600;

@@ -23,8 +23,7 @@ import io.kay.RequestConflictException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.transaction.KeyEntry;
 import io.kay.internal.transaction.Receipt;
@@ -33,7 +32,7 @@ import io.kay.transaction.Transactions;
 import io.kay.value.GeneratedKey;
 
 /** Opens the instances of {@code KayGeneratedKey} and {@code KayRequest} that were stored before a crash. */
-@FromTier(Tier.CI)
+@Slow
 class StoredReceiptsTest {
 
     private static final Bill BILL = new Bill(7, new BigDecimal("1.50"), List.of("pear", "Zoë"));

@@ -18,8 +18,7 @@ import io.kay.Actors;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.message.MessageTypes;
 import io.kay.parking.ParkedMessage;
@@ -29,7 +28,7 @@ import io.kay.simulation.CrashingDomains.Domain;
  * Opens parked messages, retries and timers to keys that were stored before a crash. The files of Ginkgo were written
  * without the overtaking call. In all files, the last commit of a domain has an unread message.
  */
-@FromTier(Tier.CI)
+@Slow
 class StoredRetriesTest {
 
     private static final AtomicBoolean BROKEN = new AtomicBoolean();

@@ -17,13 +17,12 @@ import io.kay.RefusedException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
 
 /** Opens a unique field whose zero Ginkgo has given to more instances than a claim lists. */
-@FromTier(Tier.CI)
+@Slow
 class StoredZerosTest {
 
     private static final int SHARING = 110;

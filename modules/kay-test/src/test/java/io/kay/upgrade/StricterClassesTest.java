@@ -40,14 +40,13 @@ import io.kay.annotation.MaxLength;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 import io.kay.upgrade.ChangedValuesTest.Places;
 import io.kay.value.ConvertedBy;
 
 /** A start finds the stored values that fit the layout, but not the code of the new classes. */
-@FromTier(Tier.CI)
+@Slow
 class StricterClassesTest {
 
     @TempDir private Path directory;

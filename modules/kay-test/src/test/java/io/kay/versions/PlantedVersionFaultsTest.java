@@ -18,16 +18,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.message.schema.Schema;
 import io.kay.internal.storage.migration.Signature;
 import io.kay.internal.storage.migration.VersionRules;
 
 /** Shows that {@link VersionRun} notices a breach of each rule between two versions, and names the right one. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "storage"})
+@Slow
 class PlantedVersionFaultsTest {
 
     private static final int SEEDS = 20;

@@ -27,13 +27,12 @@ import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.upgrade.Backfill;
 import io.kay.value.GeneratedKey;
 
 /** After an upgrade, a request id still tells a repetition from another call. */
-@FromTier(Tier.CI)
+@Slow
 class RepeatedRequestsTest {
 
     record Details(Optional<String> wish, @Nullable String note, Map<String, BigDecimal> prices, Map<UUID, Long> counts,

@@ -20,8 +20,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Checksum;
 import io.kay.internal.storage.migration.Rollout;
 import io.kay.link.DomainIdentity;
@@ -29,7 +28,7 @@ import io.kay.migration.Migration;
 import io.kay.upgrade.Backfill;
 
 /** What the dry run says about the rolling update of a cluster. */
-@FromTier(Tier.CI)
+@Slow
 class RolloutTest {
 
     private static final String FIRST = "io.kay.versions.RolloutTest.First";

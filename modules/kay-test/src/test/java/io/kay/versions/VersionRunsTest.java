@@ -6,16 +6,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class VersionRunsTest {
 
     @Test
     void twoVersionsUnderstandEachOtherOrFailWithoutEffect(@TempDir Path classes) throws IOException {
         Release.compileBoth(classes);
-        Seeds.of(VersionRunsTest.class, 1, 2, 200).forEach(seed -> VersionRun.run(classes, seed));
+        Seeds.of(VersionRunsTest.class, 1, 2).forEach(seed -> VersionRun.run(classes, seed));
     }
 }

@@ -6,13 +6,13 @@ import java.util.Random;
 
 import com.example.epidemic.Interruption.Moment;
 import com.example.epidemic.Machines.Signal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(900)
-@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
+@Tag("slow")
 class CrashTests {
 
     @Test

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import com.example.epidemic.Interruption.Moment;
 import com.example.epidemic.Machines.Signal;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The profile {@code cluster} on three processes, of which machine 0 drives. */
 @Timeout(900)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*epidemic.ThreeMachinesTests.*")
+@Tag("slow")
 class ThreeMachinesTests {
 
     private static Interruption interruption;

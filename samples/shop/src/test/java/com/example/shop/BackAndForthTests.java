@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 import com.example.shop.Deployment.Pod;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -23,7 +23,7 @@ import org.testcontainers.DockerClientFactory;
 import tools.jackson.databind.JsonNode;
 
 /** Follows the guide to releases on three pods while customers buy: forward to a migration, back, and forward again. */
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.BackAndForthTests.*")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX) // for its many loopback addresses
 @Timeout(1800)
 class BackAndForthTests {

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -24,7 +24,7 @@ import org.testcontainers.DockerClientFactory;
 
 /** The shop with accessors and records hands its state over to the plain one. */
 @Timeout(900)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.ChangeOfStyleTests.*")
+@Tag("slow")
 class ChangeOfStyleTests {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;
@@ -55,7 +55,6 @@ class ChangeOfStyleTests {
 
     @Test
     @EnabledOnOs(OS.LINUX) // for its many loopback addresses
-    @EnabledIfSystemProperty(named = "test.share", matches = "all") // too long for a share
     void bothStylesServeTogetherInARollingUpdate() throws Exception {
         assumeTrue(DockerClientFactory.instance().isDockerAvailable(), "needs Docker");
         try (Database database = new Database()) {

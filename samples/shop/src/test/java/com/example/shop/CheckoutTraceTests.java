@@ -13,9 +13,9 @@ import java.util.List;
 
 import com.example.shop.Deployment.Pod;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What an operator sees of Ann's checkout on two pods: in a watch on her wallet, and in the traces. */
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.CheckoutTraceTests.*")
+@Tag("slow")
 @Timeout(1800)
 class CheckoutTraceTests {
 

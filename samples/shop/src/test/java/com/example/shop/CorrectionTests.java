@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -25,7 +25,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.testcontainers.DockerClientFactory;
 
 /** A release rounds deposits down. The query of the guide turns the history into a file, which pays the rest. */
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.CorrectionTests.*")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 @Timeout(1800)
 class CorrectionTests {

@@ -18,18 +18,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** Kills the shop while customers buy, and compares its books with what it has told them. */
 @Timeout(1200)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.CrashTests.*")
+@Tag("slow")
 class CrashTests {
 
-    private static final boolean SOAK = "soak".equals(System.getProperty("test.tier"));
     private static final int CENTS = 100;
     private static final Pattern MAIL = Pattern.compile("Mail (\\S+) to customer-");
 
@@ -52,7 +51,7 @@ class CrashTests {
 
     @Test
     void withCommitsKillsContradictNobody() throws IOException {
-        killUnderLoad(Integer.getInteger("shop.kills", SOAK ? 10 : 2));
+        killUnderLoad(Integer.getInteger("shop.kills", 2));
 
         assertBooksBalance();
         assertNotContradicted(buyers);

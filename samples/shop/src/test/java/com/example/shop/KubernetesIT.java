@@ -9,9 +9,9 @@ import java.time.LocalTime;
 import java.util.List;
 
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the Dockerfile and the manifests under a real kubelet, while customers buy through the Service. */
-@EnabledIfSystemProperty(named = "test.tier", matches = "soak")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 @Timeout(3600)
 class KubernetesIT {

@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import com.example.shop.ShopProcess.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the shop with a wallet that divides by zero when its balance becomes 13 cents, and then with the fix. */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.MistakeTests.*")
+@Tag("slow")
 class MistakeTests {
 
     private static final Path WALLET = Path.of("src/main/java/com/example/shop/Wallet.java");

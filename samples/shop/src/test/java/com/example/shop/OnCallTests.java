@@ -22,9 +22,9 @@ import com.example.shop.Deployment.Pod;
 import com.example.shop.ShopProcess.Outcome;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 
 /** An operator's night with three pods, whose wallets keep the order of messages, and fail while a file exists. */
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.OnCallTests.*")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX)
 @Timeout(1800)
 class OnCallTests {

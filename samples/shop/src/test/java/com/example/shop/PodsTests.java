@@ -14,9 +14,9 @@ import java.util.Map;
 import com.example.shop.Deployment.Pod;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -25,7 +25,7 @@ import org.testcontainers.DockerClientFactory;
 import tools.jackson.databind.JsonNode;
 
 /** Disturbs pods and their PostgreSQL while customers buy, with TLS between the pods and kay's default timeouts. */
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.PodsTests.*")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX) // for its many loopback addresses
 @Timeout(3600)
 class PodsTests {

@@ -12,9 +12,9 @@ import java.util.List;
 
 import com.example.shop.Deployment.Pod;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 
 /** Rolls out the second version while customers buy, kills each pod once on the way, and undoes the update. */
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.RolloutTests.*")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX) // for its many loopback addresses
 @Timeout(3600)
 class RolloutTests {

@@ -16,9 +16,9 @@ import com.example.shop.Deployment.Pod;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -27,7 +27,7 @@ import org.testcontainers.DockerClientFactory;
 import tools.jackson.databind.JsonNode;
 
 /** Three pods get the {@link SecondRelease} while customers buy. */
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.SecondReleaseTests.*")
+@Tag("slow")
 @EnabledOnOs(OS.LINUX) // for its many loopback addresses
 @Timeout(1800)
 class SecondReleaseTests {

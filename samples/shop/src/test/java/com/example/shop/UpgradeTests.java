@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import com.example.shop.ShopProcess.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(600)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*shop.UpgradeTests.*")
+@Tag("slow")
 class UpgradeTests {
 
     @ParameterizedTest

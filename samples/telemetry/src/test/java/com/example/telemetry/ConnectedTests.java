@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.springframework.amqp.core.AmqpAdmin;
 import org.springframework.amqp.core.Message;
 import org.springframework.amqp.core.MessageBuilder;
@@ -33,7 +33,7 @@ import io.kay.Actors;
 
 /** Readings from a real broker, and a table in a real database. Each test has devices of its own. */
 @Timeout(300)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*telemetry.ConnectedTests.*")
+@Tag("slow")
 @Testcontainers(disabledWithoutDocker = true)
 @Import(Containers.class)
 @ActiveProfiles("connected")

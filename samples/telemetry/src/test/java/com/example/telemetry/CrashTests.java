@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.amqp.core.MessageBuilder;
 import org.springframework.amqp.core.Queue;
@@ -29,7 +29,7 @@ import org.testcontainers.rabbitmq.RabbitMQContainer;
 
 /** The application as a process of its own, which is killed while it works. */
 @Timeout(600)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*telemetry.CrashTests.*")
+@Tag("slow")
 @Testcontainers(disabledWithoutDocker = true)
 class CrashTests {
 

@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,7 +19,7 @@ import org.springframework.web.client.RestClient;
 
 /** A panel of Grafana whose meter does not exist only says that it has no data. */
 @Timeout(300)
-@EnabledIfEnvironmentVariable(named = "CI", matches = "true")
+@Tag("slow")
 class DashboardTests {
 
     private static final Pattern METER = Pattern.compile("\\bkay_\\w+");

@@ -18,9 +18,9 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -31,7 +31,7 @@ import io.kay.engine.Engine;
 
 /** Half a million devices, clients that do not wait until the application is ready, and a restart. */
 @Timeout(300)
-@EnabledIfSystemProperty(named = "test.share", matches = "all|.*telemetry.StartTests.*")
+@Tag("slow")
 class StartTests {
 
     private static final int DEVICES = 500_000;

@@ -38,12 +38,11 @@ import io.kay.benchmarks.subscriptions.SubscriptionTable;
 import io.kay.benchmarks.transactions.SumTable;
 import io.kay.benchmarks.transactions.TransactionTable;
 import io.kay.benchmarks.viewers.ViewerTable;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Cases wait for other processes, and no interrupt ends the reading of a pipe. So each runs on a thread that can be left behind. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
-@FromTier(Tier.SOAK)
+@Slow
 class BenchmarksTest {
 
     static Stream<Arguments> cases() {

@@ -15,9 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.MalformedFrameException;
 import io.kay.internal.link.stream.MovingModel.Bounds;
 import io.kay.internal.link.stream.MovingModel.Step;
@@ -26,8 +24,7 @@ import io.kay.internal.link.stream.MovingModel.Step;
  * Visits every state that {@link MovingModel} can reach, those after fewer steps first. States cannot be copied, so each is
  * reached again by its steps.
  */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 class MovingModelTest {
 
     /**

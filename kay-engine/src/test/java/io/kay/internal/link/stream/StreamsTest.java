@@ -7,15 +7,14 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Streams between domains, driven step by step: connections break, domains move, crash and are full. */
-@FromTier(Tier.CI)
+@Slow
 class StreamsTest {
 
-    private static final Seeds SEEDS = Seeds.of(StreamsTest.class, 200, 300, 1_000);
+    private static final Seeds SEEDS = Seeds.of(StreamsTest.class, 200, 300);
     private static final int STEPS = 800;
 
     private static SimulatedCluster run(long seed, boolean crashes) {

@@ -21,16 +21,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.JournalException;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.LogFile;
 
 /** Files that are not as they were written. */
 class DamagedJournalTest {
-    private static final int RANDOM_FLIPS = Tier.count(200, 200, 1_000);
+    private static final int RANDOM_FLIPS = Effort.count(200, 200);
     private static final int TRUNCATIONS = 100;
     private static final long SEED = Seeds.first();
     @TempDir Path damaged;
@@ -73,7 +73,7 @@ class DamagedJournalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"always", "interval", "off"})
-    @FromTier(Tier.CI)
+    @Slow
     void aFlippedByteInAClosedJournalIsRefusedOrHarmless(String sync) throws IOException {
         unpack("closed-" + sync);
 
@@ -84,7 +84,7 @@ class DamagedJournalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"always", "interval", "off"})
-    @FromTier(Tier.CI)
+    @Slow
     void aFlippedByteInTheJournalOfAKilledProcessCostsAtMostTheLastRecord(String sync) throws IOException {
         unpack("killed-" + sync);
 

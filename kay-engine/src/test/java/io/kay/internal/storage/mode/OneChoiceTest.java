@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.commit.Commits;
 import io.kay.internal.door.Durability;
 import io.kay.internal.door.OutputGate;
@@ -30,7 +29,7 @@ import io.kay.internal.door.OutputGate;
  * {@code Assembly} chooses one {@link Durability}, and no other class asks which. If a rule fails, give the interface a
  * method that does what the asking class would do with the answer.
  */
-@FromTier(Tier.CI)
+@Slow
 class OneChoiceTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPath("target/classes");

@@ -26,15 +26,14 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.save.SnapshotProgress.Phase;
 
 /** Which snapshots of real systems go at leisure. Only those have the disk write each step back. */
-@FromTier(Tier.CI)
+@Slow
 class PacedSnapshotsTest {
 
     private static final int PAGES = 1_000;

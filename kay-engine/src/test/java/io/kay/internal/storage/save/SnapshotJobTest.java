@@ -30,8 +30,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.file.SnapshotReader;
@@ -175,7 +174,7 @@ class SnapshotJobTest {
 
     /** The blank slates fill so many chunks that some are still to be borrowed when the handler begins to wait. */
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aHandlerThatWaitsForASlowDiskDoesNotFailTheLastSnapshot() {
         Duration patience = Duration.ofSeconds(1);
         Engine system = start(new SlowDisk(false, patience.multipliedBy(2)), new ActorSystemBuilder().chunkBytes(4096),

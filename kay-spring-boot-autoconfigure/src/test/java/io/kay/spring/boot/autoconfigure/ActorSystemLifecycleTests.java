@@ -55,17 +55,14 @@ import io.kay.city.Gate;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView.State;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.parking.ParkedMessages;
 
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
-@Guards("assembly")
+@Slow
 class ActorSystemLifecycleTests {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()

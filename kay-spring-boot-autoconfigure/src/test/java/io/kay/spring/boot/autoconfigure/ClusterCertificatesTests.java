@@ -16,12 +16,9 @@ import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
-@Guards("kay-cluster")
+@Slow
 class ClusterCertificatesTests {
 
     private static final String HOST = "127.0.0.1";
@@ -35,7 +32,6 @@ class ClusterCertificatesTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void newConnectionsUseAnUpdatedBundle() throws Exception {
         Keys.make(directory.resolve("first.p12"), "first");
         Keys.make(directory.resolve("second.p12"), "second");

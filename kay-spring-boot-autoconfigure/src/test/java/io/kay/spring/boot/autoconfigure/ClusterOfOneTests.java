@@ -26,14 +26,11 @@ import io.kay.city.Trip;
 import io.kay.city.Where;
 import io.kay.cluster.Cluster;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** One property is enough. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@FromTier(Tier.CI)
-@Guards("kay-cluster")
+@Slow
 class ClusterOfOneTests {
 
     @Test
@@ -64,7 +61,6 @@ class ClusterOfOneTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void anOperatorTakesASnapshotAndRollsBackToIt(@TempDir Path directory) throws Exception {
         String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),

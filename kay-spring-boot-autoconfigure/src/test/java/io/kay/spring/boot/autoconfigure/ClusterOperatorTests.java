@@ -27,14 +27,11 @@ import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.depot.Device;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What an operator sees and does over HTTP while a cluster of three shrinks to one. Each step builds on the last. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
-@Guards("kay-cluster")
+@Slow
 class ClusterOperatorTests {
 
     private static final String KAY = "/actuator/kay";

@@ -14,13 +14,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.city.Car;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.inspect.SystemView.State;
 
 /** What DevTools does at a restart: the same application again, its classes loaded anew, the libraries kept. */
-@FromTier(Tier.CI)
+@Slow
 class DevToolsRestartTests {
 
     private static final URL CLASSES = Car.class.getProtectionDomain().getCodeSource().getLocation();

@@ -23,13 +23,10 @@ import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.city.Where;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Three applications are one cluster, connected by an SSL bundle. */
-@FromTier(Tier.SOAK)
-@Guards("kay-cluster")
+@Slow
 class KayClusterAutoConfigurationTests {
 
     private static final Duration SLOW = Duration.ofMinutes(1);

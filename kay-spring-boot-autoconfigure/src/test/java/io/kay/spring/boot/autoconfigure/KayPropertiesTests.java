@@ -26,8 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 class KayPropertiesTests {
 
@@ -107,7 +106,7 @@ class KayPropertiesTests {
             "inbox.limit,1TB", "inbox.max-wait,0", "inbox.max-wait,365d", "ask.timeout,1ns", "ask.timeout,365d",
             "shutdown.drain-timeout,0", "shutdown.drain-timeout,365d", "snapshot.interval,0", "snapshot.interval,365d",
             "snapshot.keep,1", "memory-limit,64MB", "snapshot.max-age,1ms"})
-    @FromTier(Tier.CI)
+    @Slow
     void takesTheWholeRange(String property, String value) {
         runner.withPropertyValues("kay.storage=memory", "kay." + property + "=" + value)
                 .run(context -> assertThat(context).hasNotFailed());
@@ -128,7 +127,7 @@ class KayPropertiesTests {
     /** Far beyond what a long of nanoseconds holds, and as far below zero. */
     @ParameterizedTest
     @MethodSource("durations")
-    @FromTier(Tier.CI)
+    @Slow
     void everyDurationHasARange(String property) {
         for (String value : List.of(Long.MAX_VALUE + "s", Long.MIN_VALUE + "s", "107000d")) {
             runner.withUserConfiguration(KayBrowserPropertiesTests.Bound.class)

@@ -17,14 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.city.Trip;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * Runs the city on a class path that really lacks libraries: a filtered class loader still shows the annotations of
  * the classes it hides.
  */
-@FromTier(Tier.CI)
+@Slow
 class OptionalLibrariesTests {
 
     @ParameterizedTest
@@ -34,7 +33,6 @@ class OptionalLibrariesTests {
             "spring-boot-health.*|spring-boot-actuator-autoconfigure.*",
             "(spring-boot-)?micrometer-.*|spring-boot-starter-(actuator|micrometer).*|spring-boot-actuator-autoconf.*",
             "(spring-boot-)?(micrometer|actuator|health|starter-actuator|starter-micrometer)[-.0-9].*|reactor-.*"})
-    @FromTier(Tier.SOAK)
     void startsWithout(String missing) throws Exception {
         ClassLoader previous = Thread.currentThread().getContextClassLoader();
         try (Loader loader = without(Pattern.compile(missing))) {

@@ -23,12 +23,11 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Whole starts with wrong settings. {@link SettingsCheckTests} has the single rules. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class RefusedSettingsTests {
 
     @TempDir private Path folder;

@@ -31,12 +31,11 @@ import org.springframework.mock.env.MockEnvironment;
 
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Which settings are refused, which get advice, and which pass. {@link RefusedSettingsTests} has whole starts. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class SettingsCheckTests {
 
     private static final List<DeclaredProperty> DECLARED =

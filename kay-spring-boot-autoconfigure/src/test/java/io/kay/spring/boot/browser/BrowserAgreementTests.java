@@ -30,16 +30,13 @@ import io.kay.Id;
 import io.kay.InvalidIdException;
 import io.kay.annotation.FromBrowser;
 import io.kay.annotation.MaxLength;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.message.BlockCheck;
 import io.kay.internal.row.KeyFormat;
 
 /** A page in Chromium accepts the values, ids and keys that its server accepts. One connection survives all of them. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.SOAK)
-@Guards({"kay-browser", "kay-gateway"})
+@Slow
 class BrowserAgreementTests {
 
     @AutoClose("quit") private static ChromeDriver browser;

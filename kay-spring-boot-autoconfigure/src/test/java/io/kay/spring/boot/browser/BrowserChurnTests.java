@@ -13,15 +13,15 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 import io.kay.internal.message.MessageTypes;
 
 /** Pages come and go while the server sends to them. */
-@FromTier(Tier.CI)
+@Slow
 class BrowserChurnTests {
 
-    private static final int PAGES = Tier.count(400, 2_000, 2_000);
+    private static final int PAGES = Effort.count(400, 2_000);
     private static final int THREADS = 8;
 
     @Test

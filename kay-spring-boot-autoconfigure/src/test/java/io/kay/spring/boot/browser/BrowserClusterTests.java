@@ -13,17 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Id;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@FromTier(Tier.CI)
-@Guards({"kay-browser", "kay-gateway"})
+@Slow
 class BrowserClusterTests {
 
     @Test
-    @FromTier(Tier.SOAK)
     void aMachineWithCommitsHasPagesUntilItRestarts(@TempDir Path directory) {
         String[] properties = {"kay.cluster.enabled=true", "kay.cluster.port=" + FreePorts.two(),
                 "kay.cluster.directory=" + directory, "kay.snapshot.directory=" + directory.resolve("state"),

@@ -18,9 +18,9 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Caller;
 import io.kay.annotation.FromBrowser;
 import io.kay.annotation.Receive;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.gateway.PageRefusal;
 import io.kay.gateway.PageRefusedException;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
@@ -34,10 +34,10 @@ import io.kay.message.Block;
  * Messages with wrong bytes go through the code that checks them. {@link BrowserFuzzTests} sends some to a whole
  * server.
  */
-@FromTier(Tier.CI)
+@Slow
 class BrowserCodecFuzzTests {
 
-    private static final int MESSAGES = Tier.count(50_000, 200_000, 1_000_000);
+    private static final int MESSAGES = Effort.count(50_000, 200_000);
     private static final long SEED = Seeds.first();
     /** On average for each message. One that could claim a longer array than it has would take megabytes. */
     private static final long MOST_ALLOCATED = 16 << 10;

@@ -15,14 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.fixtures.Flood;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.guard.Heap;
 
 /** Sends pages that do not read ten times the budget of subscribers, which is more than the heap of their server. */
-@FromTier(Tier.SOAK)
-@Guards({"links", "kay-gateway"})
+@Slow
 class BrowserFloodTests {
 
     private static final int PAGES = 60;

@@ -16,18 +16,18 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.gateway.CloseCode;
 import io.kay.internal.message.MessageTypes;
 
 /** Whatever bytes a page sends, they are handled or refused, or the page is closed. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class BrowserFuzzTests {
 
-    private static final int TRIES = Tier.count(2_000, 10_000, 20_000);
+    private static final int TRIES = Effort.count(2_000, 10_000);
     private static final long SEED = Seeds.first();
     /** Many messages may wait, and handlers that throw take long. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);

@@ -12,13 +12,12 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What pages do that keep to the rules. */
 @ParameterizedClass
 @EnumSource(Server.class)
-@FromTier(Tier.CI)
+@Slow
 class BrowserGatewayTests {
 
     private static BoardApplication application;

@@ -15,13 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Who may open a socket, as seen by raw requests: libraries would not send some of them. */
 @ParameterizedClass
 @EnumSource(Server.class)
-@FromTier(Tier.CI)
+@Slow
 class BrowserHandshakeTests {
 
     private static BoardApplication application;

@@ -19,11 +19,10 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 import io.kay.Id;
 import io.kay.ballots.Ballot;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What the gateway allows no page to take. */
-@FromTier(Tier.CI)
+@Slow
 class BrowserLimitsTests {
 
     private static void awaitClosed(TestPage page, int code) {

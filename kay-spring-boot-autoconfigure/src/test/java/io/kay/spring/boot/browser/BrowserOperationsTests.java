@@ -19,8 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.metrics.KayBrowserMetrics;
 
 /** What operators see of pages, and what they do with them. */
@@ -54,7 +53,7 @@ class BrowserOperationsTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theyHaveNoAccessByDefault() throws Exception {
         try (BoardApplication careful = new BoardApplication(EXPOSED)) {
             assertThat(request(careful, "GET", "").statusCode()).isEqualTo(404);
@@ -120,7 +119,7 @@ class BrowserOperationsTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void metersCountPagesAndWhatTheyExchange() {
         try (BoardApplication measured = new BoardApplication()) {
             assertThat(measured.context.getBeansOfType(KayBrowserMetrics.class)).hasSize(1);

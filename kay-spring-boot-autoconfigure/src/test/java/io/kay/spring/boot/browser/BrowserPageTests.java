@@ -20,13 +20,10 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A page in a headless Chromium, with the files that the processor has written for it. */
-@FromTier(Tier.SOAK)
-@Guards({"kay-browser", "kay-gateway"})
+@Slow
 class BrowserPageTests {
 
     private static final Path CHROMIUM = Path.of("/usr/bin/chromium");

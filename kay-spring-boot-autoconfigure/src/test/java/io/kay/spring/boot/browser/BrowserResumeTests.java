@@ -20,18 +20,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 
 /** Pages whose connections break. */
 @ParameterizedClass
 @EnumSource(Server.class)
-@FromTier(Tier.CI)
-@Guards({"kay-browser", "kay-gateway"})
+@Slow
 class BrowserResumeTests {
 
-    private static final int MESSAGES = Tier.count(500, 500, 500);
+    private static final int MESSAGES = Effort.count(500, 500);
     /** A connection takes long to open on a busy machine, and each carries little. */
     private static final Duration PATIENCE = Duration.ofSeconds(50);
     private static final int GONE = 4004;
@@ -76,7 +74,6 @@ class BrowserResumeTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    @FromTier(Tier.SOAK)
     void allMessagesArriveOnceAndInOrderHoweverOftenTheConnectionBreaks(int seed) throws IOException {
         URI address = application.address();
         try (BreakingNetwork network = BreakingNetwork.random(address.getPort(), new Random(seed), 10, 20_000);

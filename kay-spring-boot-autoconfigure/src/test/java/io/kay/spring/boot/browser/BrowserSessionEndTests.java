@@ -27,11 +27,10 @@ import org.springframework.session.ReactiveMapSessionRepository;
 import org.springframework.session.config.annotation.web.http.EnableSpringHttpSession;
 import org.springframework.session.config.annotation.web.server.EnableSpringWebSession;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A page ends with its HTTP session, whoever stores that and however it ends. */
-@FromTier(Tier.CI)
+@Slow
 class BrowserSessionEndTests {
 
     @EnableSpringHttpSession

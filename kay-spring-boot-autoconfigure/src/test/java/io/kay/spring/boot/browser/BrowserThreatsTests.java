@@ -13,14 +13,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.gateway.WireRecord;
 
 /** What connected pages try that were made to harm. */
 @ParameterizedClass
 @EnumSource(Server.class)
-@FromTier(Tier.CI)
+@Slow
 class BrowserThreatsTests {
 
     private static final int VIOLATION = 4003;

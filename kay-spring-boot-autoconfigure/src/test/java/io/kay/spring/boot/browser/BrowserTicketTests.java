@@ -18,13 +18,12 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Pages whose handshake does not tell who the user is. */
 @ParameterizedClass
 @EnumSource(Server.class)
-@FromTier(Tier.CI)
+@Slow
 class BrowserTicketTests {
 
     private static final int SIGN_IN = 4012;

@@ -8,8 +8,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.gateway.GatewayProbe;
 
 /**
@@ -20,7 +19,7 @@ import io.kay.gateway.GatewayProbe;
 class PageProtocolTests {
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theOptionalRestOfTheHelloAndRecordsByKeyKeepTheirBytes() {
         try (BoardApplication application = new BoardApplication(); TestPage page = application.page()) {
             Cabinet.Place place =

@@ -31,8 +31,7 @@ import io.kay.UnknownMessageException;
 import io.kay.engine.Engine;
 import io.kay.events.stored.EventJson;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.dispatch.RefusalCodecs;
 import io.kay.internal.dispatch.plain.KeptValues;
@@ -55,7 +54,7 @@ import io.kay.transaction.Transactions;
  * Applies each change of {@code conversions.txt} in each place where kay converts a value. A start would be refused as
  * a whole, so the test calls the converters of rows and messages itself, with one change at a time.
  */
-@FromTier(Tier.CI)
+@Slow
 class ConversionTableTest {
 
     private static final Simulation SIMULATION = Simulation.inOrder();

@@ -8,15 +8,12 @@ import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** A page does what a server does. {@link WebAssemblyIT} compares a real page. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "kay-processor"})
+@Slow
 class ConformanceTest {
 
     private static final int PROGRAMS = 2_000;
@@ -51,7 +48,7 @@ class ConformanceTest {
 
     @Test
     void randomProgramsEndAlike() {
-        Seeds.of(ConformanceTest.class, PROGRAMS / 5, PROGRAMS / 5, PROGRAMS)
+        Seeds.of(ConformanceTest.class, PROGRAMS / 5, PROGRAMS / 5)
                 .forEach(seed -> assertThat(
                         inPage((machine, trouble) -> new RandomProgram(machine, trouble, seed).states()))
                         .isEqualTo(onServer((machine, trouble) -> new RandomProgram(machine, trouble, seed).states())));

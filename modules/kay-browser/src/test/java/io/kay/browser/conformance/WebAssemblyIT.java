@@ -12,13 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.browser.Chromium;
 import io.kay.browser.ScriptsTest;
 import io.kay.browser.TeaVm;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Runs the {@link Scenario} as TeaVM compiles it. */
-@FromTier(Tier.CI)
-@Guards({"main", "kay-processor"})
+@Slow
 class WebAssemblyIT {
 
     /** The program prints its transcript. */
@@ -41,7 +38,6 @@ class WebAssemblyIT {
 
     /** For browsers without WebAssembly, should anybody need it. */
     @Test
-    @FromTier(Tier.SOAK)
     void soDoTheSameClassesAsJavaScript() throws Exception {
         assumeTrue(ScriptsTest.hasNode(), "node is not installed");
         Path script = TeaVm.compileToJavaScript(ScenarioPage.class.getName(), temp.resolve("script"));

@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.cluster.Consensus;
 import io.kay.cluster.consensus.ConsensusMessage.Forward;
 import io.kay.cluster.transport.Network.Node;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Replication and elections. All times are virtual. */
 class RaftConsensusTest {
@@ -183,7 +182,7 @@ class RaftConsensusTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void thirtyElectionsWithSlowFlushesEachFindALeader() {
         group.kill("wxyz");
         group.flushMillis = 200;

@@ -14,19 +14,18 @@ import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Crashes, failed writes, partitions, bad networks and changes of the voters, in any order. */
-@FromTier(Tier.CI)
+@Slow
 class RandomRaftTest {
 
     private static final String ALL = "abcdef";
 
     @Test
     void allApplyTheSameEntriesOnceAndNoAnsweredOneIsLost() {
-        Seeds.of(RandomRaftTest.class, 3, 5, 500).forEach(RandomRaftTest::run);
+        Seeds.of(RandomRaftTest.class, 3, 5).forEach(RandomRaftTest::run);
     }
 
     private static void run(long seed) {

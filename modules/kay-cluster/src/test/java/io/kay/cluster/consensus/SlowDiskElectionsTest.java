@@ -21,12 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.transport.Network;
 import io.kay.cluster.transport.Network.Node;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 
 /** Real threads, real time, and real files whose flushes take 200 ms. */
-@FromTier(Tier.SOAK)
+@Slow
 class SlowDiskElectionsTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -43,12 +43,11 @@ import io.kay.cluster.Discovery;
 import io.kay.cluster.jgroups.DiscoveryTable.Row;
 import io.kay.cluster.transport.Network.Node;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** On a busy computer a starting machine may miss the others, so a start that must be refused is repeated. */
 @Timeout(300)
-@FromTier(Tier.CI)
+@Slow
 class JGroupsNetworkTest {
 
     private final Networks networks = new Networks();

@@ -19,10 +19,9 @@ import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.transport.OwnCertificate;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class NetworkTlsTest {
 
     @TempDir private static Path directory;
@@ -75,7 +74,6 @@ class NetworkTlsTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aMachineOfAnotherAuthorityTellsWhyItMeetsNobody() throws Exception {
         SSLContext ours = Certificates.context(authority.issue("a"));
         SSLContext theirs = Certificates.context(new Certificates(directory.resolve("other")).issue("b"));

@@ -25,12 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Relay;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Unlike H2, PostgreSQL creates tables within a transaction, and ends a transaction at its first error. */
-@FromTier(Tier.SOAK)
+@Slow
 class PostgresDiscoveryIT extends DiscoveryTableTest {
 
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");

@@ -28,14 +28,13 @@ import io.kay.cluster.transport.Chatter.Report;
 import io.kay.cluster.transport.Chatter.Tell;
 import io.kay.cluster.transport.Chatter.Word;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.stream.StreamsImage.Receiving;
 import io.kay.internal.storage.image.AtCut;
 
 /** What domains have sent to each other survives their restarts: streams, inboxes and state in a snapshot fit each other. */
-@FromTier(Tier.CI)
+@Slow
 class DomainRestartTest {
 
     private static final int PAIRS = 4;

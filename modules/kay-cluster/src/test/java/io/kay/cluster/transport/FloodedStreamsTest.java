@@ -24,9 +24,8 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.Flood;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Pod;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.inbox.BlockPool;
 import io.kay.internal.link.stream.Location;
@@ -40,7 +39,7 @@ import io.kay.link.DomainIdentity;
  * A stream is offered ten times what its receiver takes, in a process with little memory. Callers of another type are
  * answered through the same stream, nothing is lost, and afterwards as much state fits as before.
  */
-@FromTier(Tier.CI)
+@Slow
 class FloodedStreamsTest {
 
     private static final long LIMIT = 32 << 20;

@@ -15,9 +15,8 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.inbox.BlockPool;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.MalformedFrameException;
@@ -31,7 +30,7 @@ import io.kay.internal.link.stream.Frame.Reopen;
 import io.kay.internal.memory.ChunkStorage;
 import io.kay.message.Block;
 
-@FromTier(Tier.CI)
+@Slow
 class FrameTest {
 
     private static final StreamId STREAM = new StreamId(7, 16_383, Channel.USER);

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.StreamId;
 import io.kay.internal.link.stream.DomainStreams;
@@ -28,7 +27,7 @@ import io.kay.link.LinkView;
 
 /** Links with real sockets. */
 @Timeout(300)
-@FromTier(Tier.CI)
+@Slow
 class LinksTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

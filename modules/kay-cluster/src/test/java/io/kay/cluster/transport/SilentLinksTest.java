@@ -10,16 +10,13 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Relay;
 import io.kay.fixtures.Relay.Fault;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.Channel;
 
 /** Links behind a gateway that forgets connections. */
-@FromTier(Tier.SOAK)
-@Guards("links")
+@Slow
 class SilentLinksTest {
 
     @Test

@@ -31,13 +31,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The bytes of a TLS connection, without the frames that links make of them. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class TlsWireTest {
 
     private static final int BYTES = 50_000_000;
@@ -132,7 +131,6 @@ class TlsWireTest {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void allBytesArriveInBothDirectionsWhileKeysChange() throws Exception {
         SSLEngine one = engine(context, true);
         SSLEngine other = engine(context, false);

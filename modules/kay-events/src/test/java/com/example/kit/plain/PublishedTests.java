@@ -17,8 +17,7 @@ import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
@@ -80,7 +79,7 @@ class PublishedTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void afterCrashesExactlyTheEventsOfTheRestoredChangesAreListed() {
         AtomicInteger lost = new AtomicInteger();
         AtomicInteger keptWithoutAnswer = new AtomicInteger();

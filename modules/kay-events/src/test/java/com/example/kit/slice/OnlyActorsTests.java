@@ -6,13 +6,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 @KayTest(useDefaultFilters = false)
-@FromTier(Tier.CI)
+@Slow
 class OnlyActorsTests {
 
     @Autowired ActorTestKit kay;

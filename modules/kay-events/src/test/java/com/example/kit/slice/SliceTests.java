@@ -22,14 +22,13 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import io.kay.Id;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 /** The application has no commits, no database and no transactions. */
 @KayTest(seed = 7)
-@FromTier(Tier.CI)
+@Slow
 class SliceTests {
 
     private static final Set<List<String>> TRACES = new HashSet<>();

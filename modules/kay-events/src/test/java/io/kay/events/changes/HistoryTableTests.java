@@ -18,11 +18,10 @@ import io.kay.Id;
 import io.kay.events.history.Change;
 import io.kay.events.history.History;
 import io.kay.events.lane.Lane;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A batch goes to the database as arrays of texts, which must become the same rows in the same order. */
-@FromTier(Tier.CI)
+@Slow
 class HistoryTableTests {
 
     /** Each but the first means something in the literal of an array. */

@@ -7,26 +7,26 @@ import java.util.function.IntConsumer;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 class IntakeCrashTests {
 
     @Test
     void eachRowTakesEffectOnceAndInOrderThroughCrashes() {
-        new IntakeCrashes().accept(Tier.count(2, 3, 50));
+        new IntakeCrashes().accept(Effort.count(2, 3));
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void tokensThatARestartForgetsAreFound() throws ReflectiveOperationException {
         assertFound(new Change("Intake#interrupted", "retryAfter", "IntakeCrashes#forgetTokens"));
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aRememberedHighestIdIsFound() throws ReflectiveOperationException {
         assertFound(new Change("TableSource", "delete", "IntakeCrashes#rememberHighest"),
                 new Change("TableSource", "ready", "IntakeCrashes#aboveHighest"));

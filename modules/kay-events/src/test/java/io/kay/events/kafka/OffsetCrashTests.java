@@ -19,14 +19,13 @@ import io.kay.engine.Engine;
 import io.kay.events.inbound.StoredMessage;
 import io.kay.events.inbound.StoredMessages;
 import io.kay.events.stored.EventJson;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** An offset under seeded crashes. After each, the consumer begins again where kay says. */
-@FromTier(Tier.CI)
+@Slow
 class OffsetCrashTests {
 
     private static final Offset.Name NAME = new Offset.Name("shop", new UUID(1, 2), 0);

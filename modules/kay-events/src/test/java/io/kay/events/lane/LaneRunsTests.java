@@ -8,17 +8,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.events.lane.LaneRun.Seen;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Lanes keep their promises in seeded runs with crashes. {@link Ledger} has the oracle. */
-@FromTier(Tier.CI)
+@Slow
 class LaneRunsTests {
 
     @Test
     void eachCommittedVersionArrivesOnceAndInOrder() {
-        Seeds.of(LaneRunsTests.class, 2, 12, 500).forEach(LaneRun::run);
+        Seeds.of(LaneRunsTests.class, 2, 12).forEach(LaneRun::run);
     }
 
     @Test

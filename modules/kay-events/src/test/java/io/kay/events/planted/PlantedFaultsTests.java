@@ -14,14 +14,13 @@ import io.kay.events.task.SupervisionRun;
 import io.kay.events.task.TaskRun;
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The oracles of {@link LaneRun}, {@link TaskRun} and {@link SupervisionRun} find each fault, by the harm that it does. */
-@FromTier(Tier.SOAK)
+@Slow
 class PlantedFaultsTests {
 
-    /** As many as the CI tier runs of each family. */
+    /** As many as CI runs of each family. */
     private static final int SEEDS = 12;
 
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields

@@ -16,10 +16,9 @@ import org.springframework.mock.env.MockEnvironment;
 
 import io.kay.ActorSystem;
 import io.kay.events.runtime.EventsRuntime;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class DeclarationsTests {
 
     @Test

@@ -26,8 +26,7 @@ import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Operated;
 import io.kay.events.runtime.Operated.Backlog;
 import io.kay.events.runtime.Operated.Repair;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.test.ActorTestKit;
 
@@ -183,7 +182,7 @@ class ScheduleTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aScheduleOfEverySecondRunsOnceForEachAcrossAVersionThatLacksIt(@TempDir Path directory) {
         Each job = new Each();
         ApplicationContextRunner without = Apps.on(directory, NO_ACTORS);

@@ -8,17 +8,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.events.task.SupervisionRun.Seen;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Supervised tasks keep their promises in seeded runs with crashes. */
-@FromTier(Tier.CI)
+@Slow
 class SupervisionRunsTests {
 
     @Test
     void partsKeepTheirOrderAndNothingFollowsTheEndOfATask() {
-        Seeds.of(SupervisionRunsTests.class, 2, 12, 500).forEach(SupervisionRun::run);
+        Seeds.of(SupervisionRunsTests.class, 2, 12).forEach(SupervisionRun::run);
     }
 
     @Test

@@ -8,17 +8,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.events.task.TaskRun.Seen;
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Tasks keep their promises in seeded runs with crashes. */
-@FromTier(Tier.CI)
+@Slow
 class TaskRunsTests {
 
     @Test
     void aCommittedTaskHasOneKeyAndOneOutcome() {
-        Seeds.of(TaskRunsTests.class, 2, 12, 500).forEach(TaskRun::run);
+        Seeds.of(TaskRunsTests.class, 2, 12).forEach(TaskRun::run);
     }
 
     @Test

@@ -15,14 +15,13 @@ import io.kay.*;
 import io.kay.annotation.*;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.LossyCalls;
 import io.kay.simulation.Simulation;
 
 /** What was sent to other types comes before the broadcast of a step, in the orders that seeds give on one or two domains. */
-@FromTier(Tier.CI)
+@Slow
 class EarlierSendsTest {
 
     private static final int SEEDS = 6;

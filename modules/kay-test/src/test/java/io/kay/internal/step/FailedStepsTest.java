@@ -22,15 +22,14 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.LossyCalls;
 import io.kay.simulation.Simulation;
 
 /** Steps whose handlers fail, on two simulated domains. */
-@FromTier(Tier.CI)
+@Slow
 class FailedStepsTest {
 
     private static final int AGENTS = 12;

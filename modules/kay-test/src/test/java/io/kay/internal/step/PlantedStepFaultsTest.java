@@ -11,13 +11,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Shows that {@link SeededSteps} would notice a step that ends too early, reaches its newborns, or hides a failure. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "transactions", "links"})
+@Slow
 class PlantedStepFaultsTest {
 
     private static final int SEEDS = Integer.getInteger("test.planted.seeds", 500);

@@ -8,22 +8,19 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@Guards({"main", "transactions", "links"})
 class StepRunsTest {
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void noStepEndsEarlyOrReachesItsNewborns() {
-        Seeds.of(StepRunsTest.class, 1, 12, 1000).forEach(SeededSteps::run);
+        Seeds.of(StepRunsTest.class, 1, 12).forEach(SeededSteps::run);
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void theRunsComeAcrossEachKindOfWorkAndTrouble() throws IOException {
         Set<String> seen = new HashSet<>();
         for (long seed = 0; seed < 24; seed++) {

@@ -21,14 +21,13 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.transaction.Transactions;
 
 /** Steps on real threads. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(120)
 class StepsTest {
 

@@ -19,14 +19,13 @@ import io.kay.*;
 import io.kay.annotation.*;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.tick.Ticker;
 import io.kay.internal.tick.Tickers;
 import io.kay.sim.StepTimer;
 
 /** A timer of steps at the start and at the stop of its system, on real threads. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(300)
 class StoppedTicksTest {
 

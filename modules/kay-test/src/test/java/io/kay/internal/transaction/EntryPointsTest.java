@@ -32,8 +32,7 @@ import io.kay.NamedTimer;
 import io.kay.Question;
 import io.kay.ResumeAction;
 import io.kay.Timer;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.transaction.TestBed.Blank;
 import io.kay.internal.transaction.TestBed.Place;
 import io.kay.internal.transaction.TestBed.Sprout;
@@ -45,7 +44,7 @@ import io.kay.reactive.ReactiveActorSystem;
 import io.kay.test.ActorTestKitBuilder;
 
 /** Calls each public method of kay's entry points in a handler, a callee and a lambda, and looks at what it does. */
-@FromTier(Tier.CI)
+@Slow
 class EntryPointsTest {
 
     private static final Duration PERIOD = Duration.ofMinutes(1);

@@ -28,8 +28,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.link.DomainCallException;
 import io.kay.internal.transaction.TestBed.Bean;
@@ -43,7 +42,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** What {@link EntryPointsTest} does not see: handles, futures, order, and the programs that cannot join. */
-@FromTier(Tier.CI)
+@Slow
 class JoinedSendsTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

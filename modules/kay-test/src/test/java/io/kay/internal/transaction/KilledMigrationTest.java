@@ -15,16 +15,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Real processes are killed while they migrate, and the next one goes on in the same directory. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KilledMigrationTest {
 
-    private static final int KILLS = Tier.count(2, 2, 20);
+    private static final int KILLS = Effort.count(2, 2);
     private static final int ITEMS = 200 * KILLS * Stocks.WAREHOUSES;
 
     /** Reports when so many of the transactions of both migrations are committed, and goes on until it is killed. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
@@ -28,8 +29,7 @@ import io.kay.RefusedException;
 import io.kay.RequestConflictException;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.plain.KeptValues;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.dispatch.plain.OpenTransaction.End;
@@ -42,10 +42,10 @@ import io.kay.transaction.Transactions;
 import io.kay.upgrade.Backfill;
 
 /** Request ids of lambdas, and nested lambdas. */
-@FromTier(Tier.CI)
+@Slow
 class LambdaRequestsTest {
 
-    record Bill(long cents, BigDecimal tax, List<String> lines, Map<Tier, Optional<LocalDateTime>> due) {}
+    record Bill(long cents, BigDecimal tax, List<String> lines, Map<DayOfWeek, Optional<LocalDateTime>> due) {}
 
     record ShorterBill(long cents, Optional<String> note) {}
 
@@ -74,7 +74,8 @@ class LambdaRequestsTest {
             ann.book(5);
             ann.book(5);
             return new Bill(ann.cents(), new BigDecimal("1.50"), List.of("-", "2:=\ud800", ""),
-                    Map.of(Tier.CI, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4)), Tier.SOAK, Optional.empty()));
+                    Map.of(DayOfWeek.MONDAY, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4)), DayOfWeek.FRIDAY,
+                            Optional.empty()));
         });
         kay.crash();
         assertThat(order.get(Bill.class, this::never)).isEqualTo(first);
@@ -217,7 +218,7 @@ class LambdaRequestsTest {
     @Test
     void answersAndContentKeepTheirStoredTexts() {
         Bill bill = new Bill(5, new BigDecimal("1.50"), List.of("a"),
-                Map.of(Tier.CI, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4))));
+                Map.of(DayOfWeek.MONDAY, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4))));
         String stored = "{5:cents2:=53:tax5:=1.505:lines5:[2:=a3:due30:{3:=CI21:=2030-01-02T03:04:00Z";
         assertThat(KeptValues.ofAnswer(KeptValues.typeOf(Bill.class), bill)).isEqualTo(stored);
         assertThat(KeptValues.read(KeptValues.typeOf(Bill.class), stored)).isEqualTo(bill);

@@ -8,6 +8,6 @@ class LambdaRunsTest {
 
     @Test
     void eachOrderHasOneOutcomeAndItsEffectsOnce() {
-        Seeds.of(LambdaRunsTest.class, 1, 4, 300).forEach(LambdaRun::run);
+        Seeds.of(LambdaRunsTest.class, 1, 4).forEach(LambdaRun::run);
     }
 }

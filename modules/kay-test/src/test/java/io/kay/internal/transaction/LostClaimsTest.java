@@ -19,15 +19,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
 import io.kay.transaction.Unique;
 
 /** The last of three domains is given up at a bad moment, with the claims that live there. */
-@FromTier(Tier.CI)
+@Slow
 class LostClaimsTest {
 
     private static final int LOST = 2;

@@ -31,9 +31,9 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.internal.storage.copy.DirectorySource;
 import io.kay.internal.storage.copy.StateCopy;
@@ -46,7 +46,7 @@ import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 import io.kay.transaction.Unique;
 
-@FromTier(Tier.CI)
+@Slow
 class OnlineMigrationTest {
 
     private static final int ITEMS = 4 * Stocks.WAREHOUSES;
@@ -279,7 +279,7 @@ class OnlineMigrationTest {
 
     @Test
     void itBeginsAfterTheLastDomainAndTakesEffectOnceThroughCrashesAndTraffic() throws IOException {
-        for (int run = 0; run < Tier.count(2, 2, 200); run++) {
+        for (int run = 0; run < Effort.count(2, 2); run++) {
             rollOut(Seeds.first() + run);
         }
     }

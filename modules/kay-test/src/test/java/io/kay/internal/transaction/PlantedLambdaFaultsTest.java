@@ -11,15 +11,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.transaction.lambda.LambdaAttempt;
 import io.kay.internal.transaction.lambda.LambdaTransactions;
 
 /** Shows that {@link LambdaRun} would notice if sends did not join, or requests were not remembered. */
-@FromTier(Tier.SOAK)
-@Guards("transactions")
+@Slow
 class PlantedLambdaFaultsTest {
 
     private static final int SEEDS = 30;

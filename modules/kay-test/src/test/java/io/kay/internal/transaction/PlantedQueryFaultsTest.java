@@ -11,14 +11,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Shows that {@link Readers} would notice if a query could see a part of a transaction. */
-@FromTier(Tier.SOAK)
-@Guards({"transactions", "queries"})
+@Slow
 class PlantedQueryFaultsTest {
 
     /** About every second seed finds each fault. */

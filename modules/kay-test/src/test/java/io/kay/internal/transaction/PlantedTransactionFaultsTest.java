@@ -11,13 +11,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Shows that {@link TransactionRun} would notice if a rule of transactions were missing from the product. */
-@FromTier(Tier.SOAK)
-@Guards("transactions")
+@Slow
 class PlantedTransactionFaultsTest {
 
     private static final int SEEDS = Integer.getInteger("test.planted.seeds", 1000);

@@ -8,26 +8,23 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@Guards({"transactions", "queries"})
 class TransactionRunsTest {
 
     @Test
     void allAgreesWithASerialReplay() {
-        Seeds.of(TransactionRunsTest.class, 1, 8, 300).forEach(TransactionRun::run);
+        Seeds.of(TransactionRunsTest.class, 1, 8).forEach(TransactionRun::run);
     }
 
     @Test
     void eachQuerySeesTheStateAfterWholeTransactions() {
-        Seeds.of(TransactionRunsTest.class, 1, 8, 300).forEach(TransactionRun::runWithQueries);
+        Seeds.of(TransactionRunsTest.class, 1, 8).forEach(TransactionRun::runWithQueries);
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void theRunsComeAcrossEachKindOfTrouble() throws IOException {
         Set<TransactionRun.Seen> missing = EnumSet.allOf(TransactionRun.Seen.class);
         for (long seed = 0; seed < 100 && !missing.isEmpty(); seed++) {

@@ -36,8 +36,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.link.DomainCallException;
 import io.kay.internal.reply.Throttled;
@@ -420,7 +419,7 @@ class TransactionsTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aBroadcastOfMoreTransactionsThanFitOnTheHeapSurvivesAStop(@TempDir Path folder) {
         Supplier<Engine> start = () -> {
             Engine engine = new ActorSystemBuilder().actorType(Purse.class)

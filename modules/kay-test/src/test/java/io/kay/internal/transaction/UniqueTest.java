@@ -26,8 +26,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.internal.reply.Throttled;
 import io.kay.query.Query;
@@ -38,7 +37,7 @@ import io.kay.test.ActorTestKitBuilder;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
 
-@FromTier(Tier.CI)
+@Slow
 class UniqueTest {
 
     @ActorType(name = "Member")

@@ -35,8 +35,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.index.Explanation;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
@@ -328,7 +327,7 @@ class UniqueValuesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 150})
-    @FromTier(Tier.CI)
+    @Slow
     void storedZerosStayReadableAndNobodyElseGetsThem(int sharing, @TempDir Path folder) {
         try (ActorSystem system = version(folder, Free.class).start()) {
             IntStream.range(0, sharing).forEach(key -> system.actors(Free.class).of(key).open(0, 0));

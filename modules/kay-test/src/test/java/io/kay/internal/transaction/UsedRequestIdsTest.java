@@ -17,12 +17,11 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** One request id twice in a transaction fails it, and a retry does not. */
-@FromTier(Tier.CI)
+@Slow
 class UsedRequestIdsTest {
 
     @ActorType

@@ -23,8 +23,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.Party;
@@ -34,7 +33,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.transaction.Unique;
 
 /** What watches and traces show of transactions, within a domain and across two. */
-@FromTier(Tier.CI)
+@Slow
 class CallReportsTest {
 
     private static final String PIN = "pin-4711";

@@ -28,8 +28,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.FlowView;
 import io.kay.inspect.HandlersView;
 import io.kay.inspect.Inspector;
@@ -44,7 +43,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** The counters, the flow and the handlers count what the application has sent and called, and each of that once. */
-@FromTier(Tier.CI)
+@Slow
 class CountedCallsTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

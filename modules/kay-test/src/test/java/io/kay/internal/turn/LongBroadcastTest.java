@@ -24,11 +24,10 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A pass over many instances gives the only worker to other types, and its own partition waits for its end. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(120)
 class LongBroadcastTest {
 

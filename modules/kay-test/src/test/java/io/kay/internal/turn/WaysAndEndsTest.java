@@ -37,8 +37,7 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.WatchedMessage;
 import io.kay.internal.extension.CallRecorder;
@@ -50,7 +49,7 @@ import io.kay.test.ActorTestKit;
  * What is seen of one call, for each way to its handler and each end. {@code ways-and-ends.txt} has the table, and the
  * reason of each difference between two ways. A new capability adds a column.
  */
-@FromTier(Tier.CI)
+@Slow
 class WaysAndEndsTest {
 
     enum Way {

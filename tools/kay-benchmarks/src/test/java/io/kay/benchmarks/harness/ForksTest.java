@@ -12,10 +12,9 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.SOAK)
+@Slow
 class ForksTest {
 
     private static final Metric SPEED = new Metric("m/s", true);

@@ -15,11 +15,10 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 
 import io.kay.benchmarks.simulations.Competitor.Kind;
 import io.kay.benchmarks.simulations.Sky.Flight;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The variants of a model do the same, at the size that the comparison declares. */
-@FromTier(Tier.SOAK)
+@Slow
 class SimulationsTest {
 
     private static final int BIRDS = 400;

@@ -9,10 +9,9 @@ import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 
 import io.kay.benchmarks.stores.AccountLoad.Operation;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.SOAK)
+@Slow
 class AccountLoadTest {
 
     @Test

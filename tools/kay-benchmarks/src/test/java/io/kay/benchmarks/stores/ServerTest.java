@@ -15,11 +15,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.benchmarks.harness.Forks;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It needs a POSIX shell")
-@FromTier(Tier.SOAK)
+@Slow
 class ServerTest {
 
     private static final List<String> SLEEPING = List.of("sh", "-c", "echo $$ > number; exec sleep 1000");

@@ -20,13 +20,10 @@ import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(600)
-@Guards("kay-cluster")
 class ClusterConditionsTests {
 
     @Test

@@ -29,9 +29,7 @@ import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.link.DomainCallException;
 import io.kay.vault.Coin;
 import io.kay.vault.Safe;
@@ -39,8 +37,7 @@ import io.kay.vault.Safe;
 /** One machine answers for three. The second masks the pins of locks, and allows no changes. */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.SOAK)
-@Guards("kay-cluster")
+@Slow
 class ClusterRoutesTests {
 
     private final List<Id<Safe>> safes = new ArrayList<>();

@@ -11,11 +11,10 @@ import reactor.netty.DisposableServer;
 import reactor.netty.http.server.HttpServer;
 
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The same answers over WebFlux on Netty, which serves the application beside Tomcat. */
-@FromTier(Tier.CI)
+@Slow
 class DataRoutesNettyTests extends DataRoutesWebFluxTests {
 
     private final List<DisposableServer> servers = new ArrayList<>();

@@ -30,17 +30,14 @@ import tools.jackson.databind.JsonNode;
 import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.vault.Coin;
 import io.kay.vault.Safe;
 
 /** Queries, columns, streams and exports over Spring MVC. Safe number n has the n-th text as its note. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Guards("queries")
 class DataRoutesTests {
 
     private static final List<String> TEXTS = List.of("=1+1", "+1", "-1", "@A1", "\t=1", " =1", "'a", "",
@@ -149,7 +146,6 @@ class DataRoutesTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aStreamSendsOnlyChangedChunksAndEndsWithItsClient() throws Exception {
         Id<Coin> coin = city.system().trySpawn(new Coin.Mint(0)).join();
         IntStream.range(0, 9_000).forEach(serial -> city.system().spawn(new Coin.Mint(serial)));
@@ -212,7 +208,6 @@ class DataRoutesTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void anExportWaitsForItsReaderAndBreaksIfTheSystemStops() throws Exception {
         try (RunningCity doomed = start()) {
             EndpointClient.mint(doomed.system(), 200_000); // more than the buffers of sockets hold

@@ -19,16 +19,13 @@ import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.vault.Safe;
 
 /** The endpoint of a pod, whose own system has no instances, beside a second pod. */
 @Timeout(600)
 @Testcontainers(disabledWithoutDocker = true)
-@FromTier(Tier.SOAK)
-@Guards("kay-cluster")
+@Slow
 class FrontRoutesTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

@@ -36,13 +36,12 @@ import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.repository.KayRepositories;
 import io.kay.spring.boot.autoconfigure.DeadLetterListener;
 
 /** Puts a marker into hidden fields and components, shows all values, and asks each route of {@link MarkerTests}. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
 class HiddenMarkerTests {

@@ -28,14 +28,13 @@ import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.spring.boot.health.KayHealthIndicator;
 
 /** Applications with {@code kay.commits.enabled}, and what actuator shows of them. */
-@FromTier(Tier.CI)
+@Slow
 class KayCommitsTests {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

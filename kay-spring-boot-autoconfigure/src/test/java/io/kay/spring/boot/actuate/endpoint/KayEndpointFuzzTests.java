@@ -24,19 +24,19 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
-import io.kay.fixtures.FromTier;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /**
  * What comes to the endpoint over a raw connection, whatever it is, is answered or refused: it never is a fault of the
  * server, shows no value that is masked, and hurts no actor.
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
-@FromTier(Tier.CI)
+@Slow
 class KayEndpointFuzzTests {
 
-    private static final int TRIES = Tier.count(150, 500, 500);
+    private static final int TRIES = Effort.count(150, 500);
     private static final long SEED = Seeds.first();
     private static final int CARS = 20;
     private static final double POSITION = 77_123.25;

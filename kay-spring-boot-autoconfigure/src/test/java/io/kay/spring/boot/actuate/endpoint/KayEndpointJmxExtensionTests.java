@@ -21,10 +21,9 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class KayEndpointJmxExtensionTests {
 
     private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();

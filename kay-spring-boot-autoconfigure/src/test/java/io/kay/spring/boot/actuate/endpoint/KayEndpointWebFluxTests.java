@@ -6,11 +6,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.web.server.reactive.context.ReactiveWebServerApplicationContext;
 
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The same answers over WebFlux. */
-@FromTier(Tier.SOAK)
+@Slow
 class KayEndpointWebFluxTests extends KayEndpointWebTests {
 
     @Override

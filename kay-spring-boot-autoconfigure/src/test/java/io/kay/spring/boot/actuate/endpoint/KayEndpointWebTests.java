@@ -45,11 +45,10 @@ import io.kay.city.Explode;
 import io.kay.city.Gate;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class KayEndpointWebTests {
 
     private static final int CARS = 250;

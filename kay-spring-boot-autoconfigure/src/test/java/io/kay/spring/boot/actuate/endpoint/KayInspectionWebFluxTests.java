@@ -1,10 +1,9 @@
 package io.kay.spring.boot.actuate.endpoint;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The same answers over WebFlux. */
-@FromTier(Tier.CI)
+@Slow
 class KayInspectionWebFluxTests extends KayInspectionWebTests {
 
     @Override

@@ -27,16 +27,13 @@ import io.kay.city.Drive;
 import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.spring.boot.health.KayHealthIndicator;
 import io.kay.spring.boot.metrics.KayMetrics;
 
 /** State that survives the application, and what actuator shows of it. */
-@FromTier(Tier.SOAK)
-@Guards("storage")
+@Slow
 class KayPersistenceTests {
 
     @TempDir Path directory;

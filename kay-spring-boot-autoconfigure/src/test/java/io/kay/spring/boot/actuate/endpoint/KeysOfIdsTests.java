@@ -25,8 +25,7 @@ import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.depot.Crate;
 import io.kay.depot.Device;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.vault.Coin;
 import io.kay.vault.Safe;
 
@@ -74,7 +73,7 @@ class KeysOfIdsTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aStuckHandlerHoldsUpOnlyTheKeysOfItsPartition() throws Exception {
         try (RunningCity city = new RunningCity("kay.packages=io.kay.depot,com.example.keys", "kay.workers=2",
                 "management.endpoint.kay.timeout=300ms", "management.endpoint.kay.show-values=always")) {
@@ -99,7 +98,7 @@ class KeysOfIdsTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void eachDomainMasksForItselfAndOneThatCannotAnswerIsNamed(@TempDir Path directory) throws Exception {
         try (RunningCluster cluster = new RunningCluster(directory, "kay.packages=io.kay.vault",
                 "kay.cluster.detection=1m", "show.city-1=never", "access.city-2=none",

@@ -14,15 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.vault.Coin;
 
 /** An export that is larger than the heap of its server, which is a process of its own. */
-@FromTier(Tier.SOAK)
+@Slow
 @Timeout(600)
-@Guards("queries")
 class LargeExportTests {
 
     private static final int COINS = 1_000_000;

@@ -26,13 +26,12 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.actuate.repair.Timelines;
 import io.kay.vault.Safe;
 
 /** Puts a marker into every field, key and message, and looks for it in the answer of every route. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(300)
 class MarkerTests {
 

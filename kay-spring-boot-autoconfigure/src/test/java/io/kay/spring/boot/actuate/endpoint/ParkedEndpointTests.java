@@ -19,8 +19,7 @@ import tools.jackson.databind.JsonNode;
 import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.parking.ParkedMessage;
 import io.kay.parking.ParkedMessages;
@@ -28,7 +27,7 @@ import io.kay.spring.boot.health.KayHealthIndicator;
 import io.kay.vault.Safe;
 
 /** Parked messages as an operator sees them. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(600)
 class ParkedEndpointTests {
 
@@ -75,7 +74,6 @@ class ParkedEndpointTests {
 
     /** The first machine parks nothing, as in a rolling update. The second shows no values, and allows no changes. */
     @Test
-    @FromTier(Tier.SOAK)
     void oneMachineReachesAllDomainsAndEachAppliesItsOwnRules(@TempDir Path directory) throws Exception {
         try (RunningCluster cluster = new RunningCluster(directory, "kay.packages=io.kay.vault",
                 "kay.cluster.detection=1m", "kay.failures.park=${park.${kay.cluster.machine}:Safe.Crack}",

@@ -21,13 +21,12 @@ import io.kay.city.RunningCity;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.parking.ParkedMessages;
 import io.kay.vault.Safe;
 
 /** Parked messages in a rolling update of pods, of which only one has {@code kay.failures.park}. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(600)
 @Testcontainers(disabledWithoutDocker = true)
 class ParkedOnPodsTests {

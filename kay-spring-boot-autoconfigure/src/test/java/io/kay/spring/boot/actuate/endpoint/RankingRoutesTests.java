@@ -20,13 +20,12 @@ import tools.jackson.databind.JsonNode;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.vault.Safe;
 
 /** The hot, backlogged and large instances of one machine. */
 @Timeout(300)
-@FromTier(Tier.CI)
+@Slow
 class RankingRoutesTests {
 
     private static final RunningCity CITY = new RunningCity(new Class<?>[] {Secrets.class},

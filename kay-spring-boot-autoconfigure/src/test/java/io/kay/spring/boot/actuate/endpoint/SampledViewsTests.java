@@ -13,12 +13,11 @@ import tools.jackson.databind.JsonNode;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.parrots.Parrot;
 
 /** The sampled views over HTTP, with values and without. */
-@FromTier(Tier.CI)
+@Slow
 class SampledViewsTests {
 
     private static final String KAY = "/actuator/kay/";

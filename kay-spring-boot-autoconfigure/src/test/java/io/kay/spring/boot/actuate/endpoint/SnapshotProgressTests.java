@@ -21,8 +21,7 @@ import io.kay.city.RunningCity;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.internal.storage.image.AtCut;
 import io.kay.internal.storage.save.SnapshotProgress;
@@ -31,7 +30,7 @@ import io.kay.spring.boot.actuate.endpoint.SnapshotsWithProgress.Progress;
 import io.kay.spring.boot.health.KayHealthIndicator;
 
 /** What an operator sees of a snapshot that takes long. */
-@FromTier(Tier.CI)
+@Slow
 class SnapshotProgressTests {
 
     private static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofMinutes(2));

@@ -22,13 +22,12 @@ import tools.jackson.databind.JsonNode;
 import io.kay.Id;
 import io.kay.NamedTimer;
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.till.Till;
 
 /** Timers, alarms and handles as an operator sees them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@FromTier(Tier.CI)
+@Slow
 class TimersEndpointTests {
 
     private static final String TIMERS = "/actuator/kay/timers";

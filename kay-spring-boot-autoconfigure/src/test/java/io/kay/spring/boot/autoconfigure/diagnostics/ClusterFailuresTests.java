@@ -30,16 +30,13 @@ import io.kay.ActorSystem;
 import io.kay.city.City;
 import io.kay.city.Enter;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
 
 /** Why an application does not become a machine of its cluster, each by its real cause. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@FromTier(Tier.CI)
-@Guards("kay-cluster")
+@Slow
 class ClusterFailuresTests {
 
     @TempDir private Path directory;
@@ -146,7 +143,6 @@ class ClusterFailuresTests {
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void thereIsNoMajority() {
         fails(runner.withPropertyValues("kay.cluster.voters=city-0,city-1,city-2", "kay.cluster.join-timeout=2s",
                 "kay.cluster.discovery.seeds=127.0.0.1:" + (port + 1)), "Missing voters: city-1, city-2",

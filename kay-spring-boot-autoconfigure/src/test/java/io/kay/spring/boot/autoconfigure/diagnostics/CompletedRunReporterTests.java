@@ -14,8 +14,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.ActorSystemStoppedException;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.StateExportedException;
 
@@ -56,7 +55,7 @@ class CompletedRunReporterTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aSystemThatStopsWithItsProcessIsNoFailure() throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Ending.class.getName())
@@ -67,7 +66,7 @@ class CompletedRunReporterTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aDryRunEndsItsProcessWithStatusZero(@TempDir Path directory) throws Exception {
         Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Application.class.getName(),

@@ -31,14 +31,13 @@ import io.kay.SnapshotSettings;
 import io.kay.city.Road;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.internal.route.GuestType;
 
 /** What is on the console when an application does not start. */
 @ExtendWith(OutputCaptureExtension.class)
-@FromTier(Tier.CI)
+@Slow
 class FailureAnalyzersTests {
 
     @Test

@@ -13,17 +13,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Starts applications that are themselves compiled for Java 17 on a Java 17, if one is installed. */
-@FromTier(Tier.CI)
+@Slow
 class UnsupportedJavaFailureAnalyzerTests {
 
     @TempDir private Path classes;
 
     @Test
-    @FromTier(Tier.SOAK)
     void explainsAnApplicationThatOnlyHasKayOnItsClassPath() throws Exception {
         Compiled.compile(classes, 17, Map.of("old.Old", """
                 package old;

@@ -28,8 +28,7 @@ import io.kay.cluster.FixedDomains;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.runs.state.Models.Town;
 import io.kay.internal.runs.state.Models.Walker;
 import io.kay.jdbc.JdbcConsensus;
@@ -37,7 +36,7 @@ import io.kay.jdbc.JdbcStore;
 import io.kay.jdbc.JdbcStoreSettings;
 
 /** Drives the domains of pods through a front. The pods run in this process, and commit to PostgreSQL. */
-@FromTier(Tier.SOAK)
+@Slow
 class OnPodsTest {
 
     private static final int DOMAINS = 4;

@@ -27,14 +27,13 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.runs.state.Models.Cell;
 import io.kay.internal.runs.state.Models.Town;
 import io.kay.internal.runs.state.Models.Walker;
 
 /** Creates, counts and removes instances in one process. */
-@FromTier(Tier.CI)
+@Slow
 class PopulationsTest {
 
     @ActorType

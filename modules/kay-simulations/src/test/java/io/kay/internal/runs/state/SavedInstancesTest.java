@@ -37,8 +37,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.CrashImage;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.runs.state.Models.Cell;
 import io.kay.internal.runs.state.Models.Town;
 import io.kay.internal.runs.state.Models.Walker;
@@ -50,7 +49,7 @@ import io.kay.transaction.Unique;
 import io.kay.value.GeneratedKey;
 
 /** Saves and restores instances in one process. */
-@FromTier(Tier.CI)
+@Slow
 class SavedInstancesTest {
 
     private static final String STORED = "/stored/instances/instances-1.bin";

@@ -29,15 +29,14 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.Discovery;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.engine.DomainParts;
 import io.kay.internal.runs.state.Models.Cell;
 import io.kay.internal.runs.state.Models.Town;
 import io.kay.internal.runs.state.Models.Walker;
 
 /** Three machines in this process, with real sockets. They join one by one, so messages by key are passed on. */
-@FromTier(Tier.CI)
+@Slow
 class SeveralDomainsTest {
 
     private static final List<ClusteredSystem> MACHINES = new ArrayList<>();

@@ -29,12 +29,11 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** Code that an agent weaves into a handler sees the instance's fields, though the class file does not use them. */
-@FromTier(Tier.CI)
+@Slow
 class AgentsTest {
 
     @TempDir private Path directory;

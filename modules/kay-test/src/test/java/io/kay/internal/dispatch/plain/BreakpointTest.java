@@ -27,13 +27,12 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.transaction.Transactions;
 
 /** Calls wait for a handler as long as a debugger is attached, and only then. */
-@FromTier(Tier.CI)
+@Slow
 @Timeout(180)
 class BreakpointTest {
 

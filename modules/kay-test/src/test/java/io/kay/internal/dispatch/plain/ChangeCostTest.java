@@ -29,8 +29,7 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.index.Index;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.extension.CallRecorder;
@@ -46,7 +45,7 @@ import io.kay.simulation.Simulation;
  * A change of a large collection costs about what it costs in a small one. The simulation runs on this thread, so the
  * heap that the thread allocates tells whether anybody has copied or decoded all elements.
  */
-@FromTier(Tier.CI)
+@Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChangeCostTest {
 

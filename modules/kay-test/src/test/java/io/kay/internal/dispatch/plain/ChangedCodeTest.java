@@ -15,11 +15,10 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A start knows by the class files whether the code that judges a stored value has changed. */
-@FromTier(Tier.CI)
+@Slow
 class ChangedCodeTest {
 
     @TempDir private Path directory;

@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The build fails where state would lose what the class of a collection does. */
-@FromTier(Tier.CI)
+@Slow
 class CollectionClassesTest {
 
     @TempDir private Path directory;

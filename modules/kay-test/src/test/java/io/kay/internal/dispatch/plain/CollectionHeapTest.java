@@ -23,13 +23,10 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Collections that are larger than the heap grow and shrink, and so are packed several times. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "kay-processor"})
+@Slow
 class CollectionHeapTest {
 
     private static final int SIZE = 2400;

@@ -2,15 +2,14 @@ package io.kay.internal.dispatch.plain;
 
 import org.junit.jupiter.api.Test;
 
-import io.kay.fixtures.FromTier;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
+@Slow
 class CollectionRunsTest {
 
     @Test
     void collectionsOfAnySizeBehaveAsThoseOfJavaUtil() {
-        Seeds.of(CollectionRunsTest.class, 1, 2, 50).forEach(CollectionRun::run);
+        Seeds.of(CollectionRunsTest.class, 1, 2).forEach(CollectionRun::run);
     }
 }

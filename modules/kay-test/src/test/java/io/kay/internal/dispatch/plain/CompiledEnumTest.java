@@ -8,12 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** Eclipse's compiler lists the constants of an enum from a class file by name. */
-@FromTier(Tier.CI)
+@Slow
 class CompiledEnumTest {
 
     @Test

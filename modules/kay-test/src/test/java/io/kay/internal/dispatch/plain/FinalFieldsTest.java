@@ -9,11 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The build fails for a final field that was meant for one instance. */
-@FromTier(Tier.CI)
+@Slow
 class FinalFieldsTest {
 
     @TempDir private Path directory;

@@ -19,16 +19,13 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 
 /** Records with texts of any length, as the elements of lists and maps. */
-@Guards({"main", "kay-processor"})
 class FreeTextTest {
 
     private static final String VERSION = """
@@ -93,7 +90,7 @@ class FreeTextTest {
 
     /** The large lists are converted piece by piece. */
     @Test
-    @FromTier(Tier.SOAK)
+    @Slow
     void aRecordGainsRenamesAndLosesItsTexts() throws Exception {
         run("int n", "i", "fill", 5, 70_000);
         run("long n, @io.kay.upgrade.Backfill(\"new\") String text", "i, \"new\"", "intact", 5, 70_000);
@@ -106,7 +103,7 @@ class FreeTextTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aStoredSnapshotOpens() throws Exception {
         Path stored = Path.of("src/test/resources/free-text");
         try (Stream<Path> files = Files.walk(stored)) {

@@ -34,8 +34,7 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.transaction.KeyEntry;
 import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
@@ -178,7 +177,7 @@ class GeneratedKeysTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @FromTier(Tier.CI)
+    @Slow
     void neitherACrashNorAnotherDomainRepeatsANumber(boolean crashes) {
         (crashes ? types.commits() : types.machines(3)).seeds(20, cluster -> {
             List<Long> keys = new ArrayList<>();
@@ -202,7 +201,7 @@ class GeneratedKeysTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void manyHandlersGetPastMoreImportedKeysThanATransactionHasCalls(@TempDir Path data) {
         try (Engine system = durable(data)) {
             Actors<Ticket> all = system.actors(Ticket.class);

@@ -15,8 +15,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** The annotations of a parameter hold in the handler that overrides its method. */
@@ -52,7 +51,7 @@ class InheritedParametersTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void withEclipseTooSuchAMethodIsAHandlerWithItsRequestId(@TempDir Path directory) throws IOException {
         String output = Compiler.ECLIPSE.compile(directory.resolve("out"), List.of(), """
                 @ActorType public class Cart extends Base implements Payable {

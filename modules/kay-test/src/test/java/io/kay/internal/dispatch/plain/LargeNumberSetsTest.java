@@ -22,14 +22,13 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Query;
 
 /** The smaller the elements, the more a set's table and waste count. */
-@FromTier(Tier.CI)
+@Slow
 class LargeNumberSetsTest {
 
     private static final int STEP = 50;

@@ -25,12 +25,11 @@ import org.junit.jupiter.api.Test;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.MaxLength;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** What the views of large collections add to their pages: hashes, orders of keys, and the handler's own objects. */
-@FromTier(Tier.CI)
+@Slow
 class LargeViewsTest {
 
     private static final int SIZE = 1500;

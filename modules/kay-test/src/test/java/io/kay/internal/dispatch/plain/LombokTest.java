@@ -10,11 +10,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** An entity as Spring applications write it: with Lombok, and a base class from a library. */
-@FromTier(Tier.CI)
+@Slow
 class LombokTest {
 
     private static final String LOMBOK = "lombok.launch.AnnotationProcessorHider$AnnotationProcessor,"

@@ -7,11 +7,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The build fails where a copy or a reference is taken for the object itself. */
-@FromTier(Tier.CI)
+@Slow
 class LostChangesTest {
 
     @TempDir private Path directory;

@@ -24,8 +24,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.extension.CallRecorder;
 import io.kay.internal.extension.EventSink;
@@ -33,7 +32,7 @@ import io.kay.internal.extension.Publisher;
 import io.kay.internal.guard.DiagnosticCommands;
 
 /** A call keeps the mutable objects that it gets, and is refused before it fills the heap. */
-@FromTier(Tier.CI)
+@Slow
 class ManyObjectsTest {
 
     /** As objects, so many cards do not fit into the heap of the test's process, and the names fit only once. */

@@ -16,11 +16,10 @@ import io.kay.Actors;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A change of a migration's parameter is lost, so the compiler warns of it and the start refuses it. */
-@FromTier(Tier.CI)
+@Slow
 class MigrationParametersTest {
 
     private static final List<String> LOST = List.of(

@@ -24,13 +24,12 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** Under the policy undo, a message to a key that nobody has is not lost. */
-@FromTier(Tier.CI)
+@Slow
 class MissingKeysTest {
 
     @ActorType

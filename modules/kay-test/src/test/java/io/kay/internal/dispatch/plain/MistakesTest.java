@@ -30,11 +30,10 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Each mistake in a plain class gets an error that names the thing and the way out. */
-@FromTier(Tier.CI)
+@Slow
 class MistakesTest {
 
     @TempDir private Path directory;

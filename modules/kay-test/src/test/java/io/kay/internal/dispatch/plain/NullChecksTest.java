@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The build fails where null would give a wrong result, and warns where it would only fail a call. */
-@FromTier(Tier.CI)
+@Slow
 class NullChecksTest {
 
     @TempDir private Path directory;

@@ -23,14 +23,14 @@ import io.kay.annotation.RequestId;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Slow;
 import io.kay.parking.ParkedMessage;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** No automatic retry of a parked message overwrites what a later call has done. */
-@FromTier(Tier.CI)
+@Slow
 class OvertakenRetriesTest {
 
     /** Knows all streets but those that the test has taken away. */
@@ -253,7 +253,7 @@ class OvertakenRetriesTest {
     /** The start sends the retry, which races with the later message and with a second crash. */
     @Test
     void noOrderOfStepsAndCrashesLetsARetryOverwriteALaterChange() {
-        test.seeds(Tier.count(5, 30, 1000), kay -> {
+        test.seeds(Effort.count(5, 30), kay -> {
             kay.allowFailures();
             atlas.away.add("Old");
             residents(kay).send("ann", ann -> ann.move("Old"));

@@ -15,13 +15,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
 import io.kay.fixtures.Seeds;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
-@FromTier(Tier.CI)
-@Guards({"main", "kay-processor"})
+@Slow
 class PlainRunsTest {
 
     @TempDir private Path directory;
@@ -29,7 +26,7 @@ class PlainRunsTest {
     @ParameterizedTest
     @EnumSource
     void randomHandlersBehaveAsOnOrdinaryObjects(Compiler compiler) {
-        Seeds.of(PlainRunsTest.class, 1, 2, 25).forEach(seed -> {
+        Seeds.of(PlainRunsTest.class, 1, 2).forEach(seed -> {
             Path own = Files.createTempDirectory(directory, "seed" + seed); // a given seed runs several times
             PlainRun.compile(compiler, seed, own);
             PlainRun.withCrashes(seed, own, false);
@@ -39,12 +36,11 @@ class PlainRunsTest {
 
     @Test
     void randomLoopsKeepTheirChangesThoughGarbageIsCollectedAtEachElement() {
-        Seeds.of(PlainRunsTest.class, 1, 1, 25)
+        Seeds.of(PlainRunsTest.class, 1, 1)
                 .forEach(seed -> LoopRun.inProcess(seed, directory.resolve("seed" + seed)));
     }
 
     @Test
-    @FromTier(Tier.SOAK)
     void aFaultInEachOfTheThreeRulesIsFound() throws Exception {
         PlainRun.compile(Compiler.JAVAC, 1, directory);
         PlainRun.withCrashes(1, directory, false);

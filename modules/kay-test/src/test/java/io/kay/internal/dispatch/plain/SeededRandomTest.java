@@ -29,8 +29,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.sim.SeededRandom;
 
 /** A generator gives one sequence for a seed, and a field that holds one is state like any other. */
@@ -213,7 +212,7 @@ class SeededRandomTest {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void aMigrationSeedsANewFieldAndReadsAFormerOne(@TempDir Path directory) throws Exception {
         List<String> versions = List.of("public long getAsLong() { return uses++; }", """
                 private SeededRandom first;

@@ -19,11 +19,10 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Once the JIT has compiled a handler, its sends by lambda make no objects. */
-@FromTier(Tier.CI)
+@Slow
 class SendGarbageTest {
 
     private static final int SENDERS = 20_000;

@@ -6,11 +6,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** The build fails where one object goes into two places of the state, and not where it moves or is copied. */
-@FromTier(Tier.CI)
+@Slow
 class SharedObjectsTest {
 
     private static final String GAME = """

@@ -21,11 +21,10 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What a debugger and a page see of a plain class. */
-@FromTier(Tier.CI)
+@Slow
 class ToolsTest {
 
     @ActorType

@@ -9,12 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** The build fails for state that can be read before it has a value. */
-@FromTier(Tier.CI)
+@Slow
 class UnsetStateTest {
 
     @TempDir private Path directory;

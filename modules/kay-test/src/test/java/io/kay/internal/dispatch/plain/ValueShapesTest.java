@@ -17,13 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** Wide, generic and interlinked classes work as values, or are refused before anything runs. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "kay-processor"})
+@Slow
 class ValueShapesTest {
 
     @TempDir Path temp;

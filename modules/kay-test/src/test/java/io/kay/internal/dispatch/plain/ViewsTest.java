@@ -34,14 +34,11 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.MaxLength;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Guards;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** Runs Guava's tests of the contracts of {@code java.util} on each kind of stored collection, inside a handler. */
-@FromTier(Tier.SOAK)
-@Guards({"main", "kay-processor"})
+@Slow
 class ViewsTest {
 
     record Line(int pieces, @MaxLength(5) String sku) {}

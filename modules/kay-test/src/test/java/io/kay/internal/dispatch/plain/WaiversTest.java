@@ -9,11 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** A waiver holds for the one member on which it stands. */
-@FromTier(Tier.CI)
+@Slow
 class WaiversTest {
 
     private static final String WAIVER = "@SuppressWarnings(\"kay\") ";

@@ -13,14 +13,13 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 
 import io.kay.ActorSystem;
 import io.kay.city.City;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 import io.kay.spring.boot.actuate.endpoint.KayEndpoint;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointJmxExtension;
 import io.kay.spring.boot.actuate.endpoint.KayEndpointWebExtension;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
-@FromTier(Tier.CI)
+@Slow
 class KayEndpointAutoConfigurationTests {
 
     private final WebApplicationContextRunner runner = new WebApplicationContextRunner()

@@ -14,8 +14,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
-import io.kay.fixtures.FromTier;
-import io.kay.fixtures.Tier;
+import io.kay.fixtures.Slow;
 
 /** What the log says about the endpoint when handlers throw. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -29,7 +28,7 @@ class PanicHintTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void theRequestThatResolvesAPanicIsLoggedOnceUntilItIsSent(CapturedOutput output) throws Exception {
         try (RunningCity city = new RunningCity("kay.failures.policy=panic", "kay.panic.scope=instance",
                 "management.endpoint.kay.access=unrestricted", "management.endpoints.web.base-path=/ops")) {
@@ -51,7 +50,7 @@ class PanicHintTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void underThePolicyUndoTheRequestKeepsTheMessage(CapturedOutput output) {
         try (RunningCity city = new RunningCity("kay.failures.types.Car.keep-order=true",
                 "management.endpoint.kay.access=unrestricted")) {
@@ -64,7 +63,7 @@ class PanicHintTests {
     }
 
     @Test
-    @FromTier(Tier.CI)
+    @Slow
     void whoMayOnlyReadLearnsWhatItTakesToResolve(CapturedOutput output) throws Exception {
         try (RunningCity city = new RunningCity("kay.failures.policy=panic")) {
             panic(city, 1);

@@ -13,30 +13,20 @@ permissions:
   contents: read
 
 jobs:
-  commands:
-    runs-on: ubuntu-latest
-    outputs:
-      list: ${{ steps.soak.outputs.list || '[".ci/run"]' }}
-    steps:
-      - uses: actions/checkout@v4
-      - id: soak
-        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: echo "list=$(.ci/soak parts | jq -cRn '[".ci/soak " + inputs]')" >> "$GITHUB_OUTPUT"
-
   verify:
     runs-on: ubuntu-latest
     container: debian:trixie # its Chromium is a package, not a snap
-    needs: commands
-    timeout-minutes: 90
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        command: ${{ fromJSON(needs.commands.outputs.list) }}
+        # A push or a pull request takes the turn of its run's number. A release, a night and a run by hand take all four.
+        turn: ${{ fromJSON((github.event_name == 'pull_request' || github.event_name == 'push' && github.ref_type == 'branch') && format('[{0}]', github.run_number) || '[1, 2, 3, 4]') }}
     steps:
       - run: apt-get update && apt-get install -y ca-certificates curl git unzip
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # the exempt JavaScript and the choice of slow tests depend on older commits
+          fetch-depth: 0 # the check of the exempt JavaScript reads an older commit
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -49,7 +39,6 @@ jobs:
       - uses: gradle/actions/setup-gradle@v4
         with:
           gradle-version: 9.3.1
-      - run: ${{ matrix.command }}
+      - run: .ci/run
         env:
-          SOAK_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
-          SOAK_RUN: ${{ github.run_number }}
+          TURN: ${{ matrix.turn }}

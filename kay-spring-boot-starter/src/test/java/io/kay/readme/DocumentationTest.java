@@ -37,7 +37,7 @@ class DocumentationTest {
         String test = Documentation.blocks(Documentation.readme(), "sh").getFirst().lines().toList().getLast();
 
         assertThat(Files.readString(Documentation.root().resolve(".ci/run")))
-                .containsOnlyOnce("\n.ci/with-docker " + test + " \"$@\" ||");
+                .containsOnlyOnce("tests quick " + test + " \"${options[@]}\"\n");
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import org.springframework.core.io.support.PropertiesLoaderUtils;
 public final class Release {
 
     /** The last release. A plus says that this build has later changes. */
-    public static final String NAME = "Ginkgo+";
+    public static final String NAME = "Hazel+";
 
     private static final String UNKNOWN = "unknown";
 

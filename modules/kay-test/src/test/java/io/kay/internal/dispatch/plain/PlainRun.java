@@ -51,6 +51,7 @@ final class PlainRun {
     private final Random random;
     private final Map<String, Object> objects = new HashMap<>();
     private final Map<Supplier<?>, Object> kept = new HashMap<>();
+    private final Map<Class<?>, Map<String, Field>> fields = new HashMap<>();
     private Class<?> type;
 
     private PlainRun(long seed, Class<?> type) {
@@ -67,8 +68,12 @@ final class PlainRun {
                 .run(System.out, System.err, "cf", jar.toString(), "-C", library.toString(), ".");
         assertThat(compiler.compile(directory.resolve("1"), List.of(jar), RandomProgram.source(seed, false)))
                 .isEmpty();
-        assertThat(compiler.compile(directory.resolve("2"), List.of(jar), RandomProgram.source(seed, true)))
-                .isEmpty();
+    }
+
+    /** Adds the second version to what was {@linkplain #compile compiled}. */
+    static void compileUpgrade(Compiler compiler, long seed, Path directory) throws IOException {
+        assertThat(compiler.compile(directory.resolve("2"), List.of(directory.resolve("library.jar")),
+                RandomProgram.source(seed, true))).isEmpty();
     }
 
     static void withCrashes(long seed, Path directory, boolean sharedObject) throws Exception {
@@ -212,11 +217,11 @@ final class PlainRun {
         };
     }
 
-    private static Map<String, Field> fields(Class<?> type) {
-        return ActorClasses.fields(type)
+    private Map<String, Field> fields(Class<?> owner) {
+        return fields.computeIfAbsent(owner, _ -> ActorClasses.fields(owner)
                 .stream()
                 .filter(Field::trySetAccessible)
-                .collect(Collectors.toMap(Field::getName, field -> field));
+                .collect(Collectors.toMap(Field::getName, field -> field)));
     }
 
     /**

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
 import io.kay.fixtures.Seeds;
@@ -21,15 +22,21 @@ import io.kay.fixtures.Slow;
 @Slow
 class PlainRunsTest {
 
+    /** This recorded seed is about the handlers. Its loops are as good as any others. */
+    private static final long SEED_OF_HANDLERS = 904569518169L;
+
     @TempDir private Path directory;
 
+    /** The seeds take turns between the compilers. With {@code -Dtest.effort=2}, each seed gets both. */
     @ParameterizedTest
     @EnumSource
     void randomHandlersBehaveAsOnOrdinaryObjects(Compiler compiler) {
-        Seeds.of(PlainRunsTest.class, 1, 2).forEach(seed -> {
+        int stride = Effort.stride(2, 2);
+        Seeds.of(PlainRunsTest.class, 1, 1).filter(seed -> (seed + compiler.ordinal()) % stride == 0).forEach(seed -> {
             Path own = Files.createTempDirectory(directory, "seed" + seed); // a given seed runs several times
             PlainRun.compile(compiler, seed, own);
             PlainRun.withCrashes(seed, own, false);
+            PlainRun.compileUpgrade(compiler, seed, own);
             PlainRun.withAnUpgrade(seed, own);
         });
     }
@@ -37,6 +44,7 @@ class PlainRunsTest {
     @Test
     void randomLoopsKeepTheirChangesThoughGarbageIsCollectedAtEachElement() {
         Seeds.of(PlainRunsTest.class, 1, 1)
+                .filter(seed -> seed != SEED_OF_HANDLERS)
                 .forEach(seed -> LoopRun.inProcess(seed, directory.resolve("seed" + seed)));
     }
 

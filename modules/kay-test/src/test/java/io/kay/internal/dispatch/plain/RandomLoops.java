@@ -33,8 +33,8 @@ final class RandomLoops {
             #.stream().filter(each -> picks(each, n)).max(Comparator.comparing(each -> each.number % 600)).ifPresent(?);
             """.lines().toList();
 
-    /** Each change has a handler, and the rest of that handler is random. */
-    static final int HANDLERS = CHANGES.size();
+    /** Each loop has a handler. The seed picks their changes, and two seeds in a row have all. */
+    static final int HANDLERS = LOOPS.size();
 
     private RandomLoops() {}
 
@@ -45,7 +45,7 @@ final class RandomLoops {
         for (int number = 0; number < HANDLERS; number++) {
             String loop = LOOPS.get((firstLoop + number) % LOOPS.size())
                     .replace("#", COLLECTIONS.get(random.nextInt(COLLECTIONS.size())))
-                    .replace("?", CHANGES.get(number));
+                    .replace("?", CHANGES.get(Math.floorMod(seed * HANDLERS + number, CHANGES.size())));
             handlers.append("public void h%d(long n) { %s bean.collectAll(); }\n".formatted(number, loop));
         }
         return """

@@ -55,6 +55,25 @@ enum SetUp {
         this.sign = sign;
     }
 
+    /** The others keep their state as {@link #NO_WEB} does. */
+    boolean hasItsOwnStorage() {
+        return switch (this) {
+            case NO_SPRING, NO_WEB, POSTGRESQL, PODS, VOTERS -> true;
+            default -> false;
+        };
+    }
+
+    /** What the log shows if the first process bids 400. */
+    String signWithoutKill() {
+        return switch (this) {
+            case EVENTS -> "heard Rung[bid=400]";
+            case BOOKINGS -> "state=CONFIRMED";
+            case IMPORT -> "2 rows: 2 born, 0 existed";
+            case REPOSITORIES -> "auctions at 500: 0";
+            default -> sign;
+        };
+    }
+
     List<String> starters() {
         return this == NO_SPRING ? List.of() : switch (web) {
             case NONE -> List.of("kay-spring-boot-starter");

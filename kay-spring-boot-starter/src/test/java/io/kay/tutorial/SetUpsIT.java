@@ -18,12 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.release.Release;
 
 /**
- * Each {@link SetUp} writes, is killed and reads, with only the dependencies that its page names. The other tests cannot
- * show that, as their class paths have all optional libraries. One run of Maven builds all the projects.
+ * Each {@link SetUp} takes a bid, with only the dependencies that its page names. The other tests cannot show that, as
+ * their class paths have all optional libraries. One run of Maven builds all the projects.
+ *
+ * <p>Those with a storage of their own are also killed, and read the bid again. So is a quarter of the others, which the
+ * seed picks. {@code -Dtest.effort=4} kills all.
  */
 @Slow
 @EnabledOnOs(OS.LINUX)
@@ -105,12 +110,17 @@ class SetUpsIT {
     @EnumSource
     void aBidSurvivesAKill(SetUp setUp) throws Exception {
         reader.type("$ cd $projects/" + setUp);
-        startAndBid(setUp, 500, "500");
+        if (isKilled(setUp)) {
+            startAndBid(setUp, 500, "500");
 
-        reader.type("$ kill -9 $! && wait");
+            reader.type("$ kill -9 $! && wait");
 
-        startAndBid(setUp, 400, "…The highest bid is 500…");
-        reader.type("$ logged '" + setUp.sign + "'");
+            startAndBid(setUp, 400, "…The highest bid is 500…");
+            reader.type("$ logged '" + setUp.sign + "'");
+        } else {
+            startAndBid(setUp, 400, "400");
+            reader.type("$ logged '" + setUp.signWithoutKill() + "'");
+        }
         if (setUp != SetUp.NO_SPRING) {
             reader.type("$ logged '(release " + Release.NAME + ", commit " + Release.COMMIT + ")'");
         }
@@ -119,6 +129,11 @@ class SetUpsIT {
             reader.type("$ curl localhost:8080/actuator/kay\n…\"instances\":1,…");
         }
         reader.type("$ ! grep -E 'NoClassDefFound|ClassNotFound| ERROR ' log");
+    }
+
+    private static boolean isKilled(SetUp setUp) {
+        return setUp.hasItsOwnStorage()
+                || Seeds.everyNth(Effort.stride(4, 4), SetUp.values().length).anyMatch(n -> n == setUp.ordinal() + 1);
     }
 
     private static void startAndBid(SetUp setUp, int cents, String answer) throws Exception {

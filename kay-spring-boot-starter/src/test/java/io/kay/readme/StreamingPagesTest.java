@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -22,6 +25,8 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.readme.StreamingApplication.Web;
 
@@ -42,6 +47,8 @@ class StreamingPagesTest {
     @BeforeAll
     static void start() throws IOException {
         PageApplication.assumeChromium();
+        // Each look at a page takes several requests to the browser, which compete with the application.
+        Awaitility.setDefaultPollInterval(Duration.ofMillis(200));
         StreamingApplication.build(classes);
         browser = PageApplication.chromium(profile);
     }
@@ -53,8 +60,13 @@ class StreamingPagesTest {
         }
     }
 
+    /** The seed picks one, and {@code -Dtest.effort=2} takes both. */
+    static Stream<Web> webs() {
+        return Seeds.everyNth(Effort.stride(2, 2), Web.values().length).mapToObj(n -> Web.values()[(int) n - 1]);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("webs")
     void theChatAndTheAgentWorkAsPrinted(Web web, @TempDir Path folder) throws Exception {
         try (StreamingApplication application = new StreamingApplication(classes, folder, web)) {
             String ann = twoChatAndOneLeaves(application, web);

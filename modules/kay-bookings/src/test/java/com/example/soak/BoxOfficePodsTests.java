@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import com.example.soak.Order.Plan;
 import org.junit.jupiter.api.AutoClose;
@@ -29,15 +31,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 /**
  * Three pods with PostgreSQL. Each kill and freeze hits a pod that is caught at one of the {@link Step}s, taken in turn.
- * The numbers of faults are {@code -Dsoak.kills}, {@code -Dsoak.freezes} and {@code -Dsoak.moves}, and the failure policy
- * is {@code -Dsoak.policy}.
+ * The seed picks the first, and {@code -Dtest.effort=4} reaches all. The numbers of faults are {@code -Dsoak.kills},
+ * {@code -Dsoak.freezes} and {@code -Dsoak.moves}, and the failure policy is {@code -Dsoak.policy}.
  */
 @Slow
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
@@ -45,9 +49,10 @@ import io.kay.fixtures.Slow;
 @ExtendWith(OneAtATime.class)
 class BoxOfficePodsTests {
 
-    private static final int KILLS = Integer.getInteger("soak.kills", 5);
-    private static final int FREEZES = Integer.getInteger("soak.freezes", 2);
-    private static final int MOVES = Integer.getInteger("soak.moves", 2);
+    private static final int KILLS = Integer.getInteger("soak.kills", Effort.count(1, 1));
+    private static final int FREEZES = Integer.getInteger("soak.freezes", Effort.count(1, 1));
+    private static final int MOVES = Integer.getInteger("soak.moves", Effort.count(1, 1));
+    private static final int MOST_FURTHER_KILLS = 8;
     private static final int PODS = 3;
     private static final int DOMAINS = 6;
 
@@ -101,7 +106,7 @@ class BoxOfficePodsTests {
         int firstEpochs = pods.epochs();
 
         for (int i = 0; i < Math.max(KILLS, Math.max(FREEZES, MOVES)); i++) {
-            Step step = Step.values()[i % Step.values().length];
+            Step step = Step.values()[Math.floorMod(Seeds.first() + i, Step.values().length)];
             if (i < KILLS) {
                 kill(step);
             }
@@ -113,12 +118,31 @@ class BoxOfficePodsTests {
                 settle("move");
             }
         }
+        // A booking by allOrNone holds so briefly that a few faults may miss them all.
+        int kills = KILLS;
+        for (; kills < KILLS + MOST_FURTHER_KILLS && !anAllOrNoneWasTakenOver(); kills++) {
+            kill(Step.CONFIRM);
+        }
 
         clients.finish();
         registry.assertTheIndexHasAllResidents();
         Audit audit = sales.audit();
         audit.assertAllOrNone();
-        assertThatItWasHard(audit, pods.epochs() - firstEpochs);
+        assertThatItWasHard(audit, kills, pods.epochs() - firstEpochs);
+    }
+
+    /** Unlike the {@link Audit}, this can be asked while the clients go on. */
+    private boolean anAllOrNoneWasTakenOver() {
+        return Stream
+                .concat(Stream.of(clients.get(Section.State[].class, "sections")).map(Section.State::calls),
+                        Stream.of(clients.get(Wallet.State[].class, "wallets")).map(Wallet.State::calls))
+                .anyMatch(calls -> {
+                    Map<Long, String> firstPods = new HashMap<>();
+                    calls.forEach(call -> firstPods.putIfAbsent(call.order(), call.pod()));
+                    return calls.stream()
+                            .filter(call -> !call.pod().equals(firstPods.get(call.order())))
+                            .anyMatch(call -> Order.of(call.order()).plan() == Plan.ALL_OR_NONE);
+                });
     }
 
     private Pod catchAt(Step step) {
@@ -154,7 +178,7 @@ class BoxOfficePodsTests {
     }
 
     /** The oracles say little unless faults have hit work in flight, and rivals have met. */
-    private void assertThatItWasHard(Audit audit, int changesOfOwner) {
+    private void assertThatItWasHard(Audit audit, int kills, int changesOfOwner) {
         Predicate<Order> racing = order -> order.plan() == Plan.CONFIRM_AT_DEADLINE;
         Map<String, Long> counts = new LinkedHashMap<>();
         counts.put("requests repeated after a failure", clients.repeated());
@@ -166,10 +190,9 @@ class BoxOfficePodsTests {
         counts.put("abandoned and expired", audit.count(EXPIRED, order -> order.plan() == Plan.ABANDON));
         counts.put("confirmed just in time", audit.count(CONFIRMED, racing));
         counts.put("confirmed too late", audit.count(EXPIRED, racing));
-        System.out.printf("%d kills, %d freezes and %d moves; domains changed their owner %d times%n%s%n", KILLS,
-                FREEZES,
-                MOVES, changesOfOwner, counts);
-        assertThat(changesOfOwner).isGreaterThanOrEqualTo(KILLS + FREEZES + MOVES);
+        System.out.printf("%d kills, %d freezes and %d moves; domains changed their owner %d times%n%s%n", kills,
+                FREEZES, MOVES, changesOfOwner, counts);
+        assertThat(changesOfOwner).isGreaterThanOrEqualTo(kills + FREEZES + MOVES);
         assertThat(counts).doesNotContainValue(0L);
     }
 }

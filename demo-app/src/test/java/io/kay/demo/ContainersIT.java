@@ -2,12 +2,13 @@ package io.kay.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,9 +16,14 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.junit.jupiter.Testcontainers;
 import org.testcontainers.lifecycle.Startables;
 
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
-/** One city on three machines, each a container. One at a time fails, in any order, and comes back with its domain. */
+/**
+ * One city on three machines, each a container. One at a time fails, in any order, and comes back with its domain. The
+ * seed picks one or two of the five faults, and {@code -Dtest.effort=3} takes all.
+ */
 @Testcontainers(disabledWithoutDocker = true)
 @Slow
 class ContainersIT {
@@ -31,11 +37,14 @@ class ContainersIT {
 
     @BeforeAll
     static void start() {
+        // Each look is a request, and looks without a pause would take the CPU that the machines need.
+        Awaitility.setDefaultPollInterval(Duration.ofMillis(200));
         network = Network.newNetwork();
         cities = NAMES.stream().map(name -> new CityContainer(name, NAMES, network)).toList();
         Startables.deepStart(cities).join();
         domains = cities.getFirst().domains();
         assertThat(domains).hasSize(NAMES.size());
+        allGoOn();
     }
 
     @AfterAll
@@ -44,8 +53,13 @@ class ContainersIT {
         network.close();
     }
 
-    @BeforeEach
-    void allGoOn() {
+    /** With consecutive numbers, each seed picks a fault. */
+    private static void assumePicked(int fault) {
+        Seeds.assumePicked(Effort.stride(3, 3), "fault " + fault);
+    }
+
+    /** Each test ends with this, so the next one finds a whole city. */
+    private static void allGoOn() {
         assertGoOn(cities);
         assertThat(cities).map(CityContainer::domains).containsOnly(domains);
         cities.forEach(city -> city.shared().awaitAll(SharedCity.USERS));
@@ -72,6 +86,7 @@ class ContainersIT {
 
     @Test
     void aRestartLosesNobody() {
+        assumePicked(4);
         cities.get(1).restart();
 
         allGoOn();
@@ -80,6 +95,7 @@ class ContainersIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void theOthersGoOnWithoutAKilledMachine(int killed) {
+        assumePicked(killed);
         CityContainer city = cities.get(killed);
 
         city.kill();
@@ -91,6 +107,7 @@ class ContainersIT {
 
     @Test
     void aPausedMachineNoticesThatItWasRemoved() {
+        assumePicked(5);
         CityContainer city = cities.get(0);
 
         city.pause();
@@ -104,6 +121,7 @@ class ContainersIT {
 
     @Test
     void aDisconnectedLeaderHasNoMajorityAndHarmsNobodyWhenItIsBack() {
+        assumePicked(3);
         CityContainer city = cities.stream().filter(CityContainer::isLeader).findFirst().orElseThrow();
 
         city.disconnect();

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.jayway.jsonpath.JsonPath;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -28,10 +31,15 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 import io.kay.demo.Client.Answer;
+import io.kay.fixtures.Effort;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
-/** One city on three machines, each a process of its own. The tests share them, and leave all three driving. */
+/**
+ * One city on three machines, each a process of its own. The tests share them and a browser, and leave all three
+ * driving. The seed picks one half of the tests, and {@code -Dtest.effort=2} takes both.
+ */
 @Slow
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeMachinesIT {
@@ -40,9 +48,14 @@ class ThreeMachinesIT {
     private static final List<CityProcess> cities = new ArrayList<>();
 
     @TempDir static Path directory;
+    @TempDir static Path profile;
+
+    private static ChromeDriver browser;
 
     @BeforeAll
     static void start() {
+        // Each look is a request, and looks without a pause would take the CPU that the machines need.
+        Awaitility.setDefaultPollInterval(Duration.ofMillis(200));
         for (int i = 0; i < 3; i++) {
             ports.add(FreePorts.two());
         }
@@ -51,6 +64,11 @@ class ThreeMachinesIT {
                         task -> Thread.ofVirtual().start(task)))
                 .toList()
                 .forEach(city -> cities.add(city.join()));
+        seenBy(cities.get(0)).awaitStates("home", "there", "there");
+        seenBy(cities.get(1)).awaitStates("there", "home", "there");
+        seenBy(cities.get(2)).awaitStates("there", "there", "home");
+        seenBy(cities.getFirst()).awaitAll(SharedCity.USERS);
+        browser = Chromium.start(profile);
     }
 
     private static CityProcess start(int machine, String log) {
@@ -68,9 +86,23 @@ class ThreeMachinesIT {
         }
     }
 
+    /** An open page would go on drawing cars during the next test. */
+    @AfterEach
+    void leaveThePage() {
+        browser.get("about:blank");
+    }
+
     @AfterAll
     static void stop() {
         cities.forEach(CityProcess::close);
+        if (browser != null) {
+            browser.quit();
+        }
+    }
+
+    /** Each half has one test that kills a machine. */
+    private static void assumePicked(int half) {
+        Seeds.assumePicked(Effort.stride(2, 2), "half " + half);
     }
 
     private static SharedCity seenBy(CityProcess city) {
@@ -86,9 +118,7 @@ class ThreeMachinesIT {
     @Test
     @Order(1)
     void theOthersGoOnWhenAMachineIsKilledAndNoCarIsLost() throws Exception {
-        seenBy(cities.get(0)).awaitStates("home", "there", "there");
-        seenBy(cities.get(1)).awaitStates("there", "home", "there");
-        seenBy(cities.get(2)).awaitStates("there", "there", "home");
+        assumePicked(1);
         for (CityProcess city : cities) {
             assertThat(city.client().get("/").body()).contains("A living city");
             seenBy(city).awaitCrossings();
@@ -118,36 +148,32 @@ class ThreeMachinesIT {
     /** The second test, as it relies on the number of cars staying the same. */
     @Test
     @Order(2)
-    void aPageShowsAndResolvesThePanicOfAnotherMachineEvenAfterItsRestart(@TempDir Path profile) throws Exception {
+    void aPageShowsAndResolvesThePanicOfAnotherMachineEvenAfterItsRestart() throws Exception {
+        assumePicked(2);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
-        ChromeDriver browser = Chromium.start(profile);
-        try {
-            Chromium.open(browser, city.client().base());
-            String car = crashOneOf(cities.get(2), city);
+        Chromium.open(browser, city.client().base());
+        String car = crashOneOf(cities.get(2), city);
 
-            city.await(() -> text(browser, "panic-title").equals("city-3 is paused"));
-            city.await(() -> text(browser, "panic-thrown").endsWith("The brakes of " + car + " failed"));
-            city.await(() -> clickIfShown(browser, "panic-who"));
-            city.await(() -> text(browser, "panel-speed").equals("0"));
-            seenBy(city).awaitStates("home", "there", "paused");
-            city.await(() -> text(browser, "district-law")
-                    .matches(".* [\\d,]+ wait for city-3 = 2,0\\d\\d that set out."));
-            long users = (long) seenBy(city).lawWithout().number("$.registered");
+        city.await(() -> text("panic-title").equals("city-3 is paused"));
+        city.await(() -> text("panic-thrown").endsWith("The brakes of " + car + " failed"));
+        city.await(() -> clickIfShown("panic-who"));
+        city.await(() -> text("panel-speed").equals("0"));
+        seenBy(city).awaitStates("home", "there", "paused");
+        city.await(() -> text("district-law")
+                .matches(".* [\\d,]+ wait for city-3 = 2,0\\d\\d that set out."));
+        long users = (long) seenBy(city).lawWithout().number("$.registered");
 
-            cities.get(2).kill();
-            city.await(() -> text(browser, "panel-silent").startsWith("It does not answer"));
-            seenBy(city).awaitStates("home", "there", "missing");
-            restart(3, "third");
-            seenBy(city).awaitStates("home", "there", "paused");
-            city.await(() -> text(browser, "panel-speed").equals("0"));
-            city.await(() -> clickIfShown(browser, "panic-retry"));
+        cities.get(2).kill();
+        city.await(() -> text("panel-silent").startsWith("It does not answer"));
+        seenBy(city).awaitStates("home", "there", "missing");
+        restart(3, "third");
+        seenBy(city).awaitStates("home", "there", "paused");
+        city.await(() -> text("panel-speed").equals("0"));
+        city.await(() -> clickIfShown("panic-retry"));
 
-            city.await(() -> !browser.findElement(By.id("panic")).isDisplayed());
-            seenBy(city).awaitAll(users);
-        } finally {
-            browser.quit();
-        }
+        city.await(() -> !browser.findElement(By.id("panic")).isDisplayed());
+        seenBy(city).awaitAll(users);
     }
 
     /** Crashes a new car of one machine through another, and a further one if that has crossed a border before. */
@@ -167,7 +193,7 @@ class ThreeMachinesIT {
     }
 
     /** The page hides what it knows of another machine while that is slow to answer. */
-    private static boolean clickIfShown(ChromeDriver browser, String id) {
+    private static boolean clickIfShown(String id) {
         return Boolean.TRUE.equals(browser.executeScript("""
                 const button = document.getElementById(arguments[0]);
                 const shown = button.checkVisibility();
@@ -176,78 +202,67 @@ class ThreeMachinesIT {
                 """, id));
     }
 
-    private static String text(ChromeDriver browser, String id) {
+    private static String text(String id) {
         return browser.findElement(By.id(id)).getText();
     }
 
     @Test
-    void thePanelSaysThatACarHasLeftWhichIsRemovedBehindABorder(@TempDir Path profile) {
+    void thePanelSaysThatACarHasLeftWhichIsRemovedBehindABorder() {
+        assumePicked(1);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
-        ChromeDriver browser = Chromium.start(profile);
-        try {
-            Chromium.open(browser, city.client().base());
-            // A car may be gone before it is followed, and then another one is taken.
-            city.await(() -> Boolean.TRUE.equals(browser.executeScript("""
-                    const element = id => document.getElementById(id);
-                    element('fastest').open = true;
-                    if (element('panel').hidden || !element('panel-gone').hidden) {
-                        const first = document.querySelector('#fastest button');
-                        if (first && first !== window.taken) { // the list is made anew every few seconds
-                            window.taken = first;
-                            first.click();
-                        }
-                        return false;
+        Chromium.open(browser, city.client().base());
+        // A car may be gone before it is followed, and then another one is taken.
+        city.await(() -> Boolean.TRUE.equals(browser.executeScript("""
+                const element = id => document.getElementById(id);
+                element('fastest').open = true;
+                if (element('panel').hidden || !element('panel-gone').hidden) {
+                    const first = document.querySelector('#fastest button');
+                    if (first && first !== window.taken) { // the list is made anew every few seconds
+                        window.taken = first;
+                        first.click();
                     }
-                    return /city-[23]/.test(element('panel-district').textContent);
-                    """)));
+                    return false;
+                }
+                return /city-[23]/.test(element('panel-district').textContent);
+                """)));
 
-            // It may cross the next border before the removal reaches it.
-            city.await(() -> {
-                clickIfShown(browser, "panel-remove");
-                return text(browser, "panel-gone").equals("It has left the city.");
-            });
+        // It may cross the next border before the removal reaches it.
+        city.await(() -> {
+            clickIfShown("panel-remove");
+            return text("panel-gone").equals("It has left the city.");
+        });
 
-            assertThat(text(browser, "panel-speed")).isEmpty();
-        } finally {
-            browser.quit();
-        }
+        assertThat(text("panel-speed")).isEmpty();
     }
 
     @Test
-    void aPageShowsTheCarsOfAllDistricts(@TempDir Path profile) {
+    void aPageShowsTheCarsOfAllDistricts() {
+        assumePicked(2);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
-        ChromeDriver browser = Chromium.start(profile);
-        try {
-            Chromium.open(browser, city.client().base());
+        Chromium.open(browser, city.client().base());
 
-            // a few are crossing a border
-            city.await(() -> Chromium.isLive(browser)
-                    && browser.findElement(By.id("sample")).getText().matches("(1,[89]|2,0)\\d\\d drawn"));
-        } finally {
-            browser.quit();
-        }
+        // a few are crossing a border
+        city.await(() -> Chromium.isLive(browser)
+                && browser.findElement(By.id("sample")).getText().matches("(1,[89]|2,0)\\d\\d drawn"));
     }
 
     @Test
-    void theInspectorFollowsACarByItsPlateToAnotherMachine(@TempDir Path profile) {
+    void theInspectorFollowsACarByItsPlateToAnotherMachine() {
+        assumePicked(1);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
         int plate = city.client().get("/actuator/kay/types/Car/instances?limit=1").get("$.instances[0].state.plate");
-        ChromeDriver browser = Chromium.start(profile);
-        try {
-            Chromium.open(browser, city.client().base() + "/actuator/kayui#/types/Car?follow=plate%3D" + plate);
-            city.await(() -> browser.findElement(By.tagName("body"))
-                    .getText()
-                    .matches("(?s).* on (city-\\d).*was .* on (?!\\1)city-\\d.*"));
-        } finally {
-            browser.quit();
-        }
+        Chromium.open(browser, city.client().base() + "/actuator/kayui#/types/Car?follow=plate%3D" + plate);
+        city.await(() -> browser.findElement(By.tagName("body"))
+                .getText()
+                .matches("(?s).* on (city-\\d).*was .* on (?!\\1)city-\\d.*"));
     }
 
     @Test
     void aCarIsFollowedAcrossABorder() throws IOException {
+        assumePicked(2);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
         String car = city.client().call("POST", "/api/cars?count=1").<List<String>>get("$.ids").getFirst();

@@ -10,14 +10,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
-/** Networks that lose or delay packets while the accounts of three machines pay each other. */
+/**
+ * Networks that lose or delay packets while the accounts of three machines pay each other. The seed picks one of the
+ * three faults that remove a machine, and one of the two that must not. {@code -Dtest.effort=3} takes all.
+ */
 @Slow
 class NetworkFailureIT {
 
@@ -33,12 +37,8 @@ class NetworkFailureIT {
 
     @TempDir private Path directory;
 
-    @BeforeEach
-    void connectThreeMachines() {
-        network = new NamespaceNetwork(MACHINES);
-    }
-
     private void start(int detection) throws IOException {
+        network = new NamespaceNetwork(MACHINES);
         bank = new Bank(new MemberProcesses(directory, network.hosts(), detection), true);
         bank.awaitPayments("a");
     }
@@ -57,11 +57,18 @@ class NetworkFailureIT {
     void whoeverIsCutOffIsRemovedAndKeepsItsDomainUntilItHearsOfThat() throws IOException {
         start(MemberProcesses.DETECTION);
         String leader = bank.tell("a", "leader");
-        cutOff(leader, network::cut);
+        List<Long> faults = Seeds.everyNth(Effort.stride(3, 3), 3).boxed().toList();
+        if (faults.contains(1L)) {
+            cutOff(leader, network::cut);
+        }
         String next = bank.tell(leader, "leader");
-        cutOff(MACHINES.stream().filter(name -> !List.of(leader, next).contains(name)).findFirst().orElseThrow(),
-                network::cut);
-        cutOff(next, network::mute);
+        if (faults.contains(2L)) {
+            cutOff(MACHINES.stream().filter(name -> !List.of(leader, next).contains(name)).findFirst().orElseThrow(),
+                    network::cut);
+        }
+        if (faults.contains(3L)) {
+            cutOff(next, network::mute);
+        }
 
         Statement sum = bank.settle();
         System.out.println("At the end: " + sum);
@@ -112,6 +119,7 @@ class NetworkFailureIT {
     /** The machines must not rely on the connections that they had before. */
     @Test
     void aShortCutLosesNothing() throws IOException {
+        Seeds.assumePicked(Effort.stride(2, 2), "fault 1");
         start(DETECTION);
         String leader = bank.tell("a", "leader");
         String other = after(leader);
@@ -132,6 +140,7 @@ class NetworkFailureIT {
 
     @Test
     void aSlowLinkLosesNothing() throws IOException {
+        Seeds.assumePicked(Effort.stride(2, 2), "fault 2");
         start(MemberProcesses.DETECTION);
         String leader = bank.tell("a", "leader");
 

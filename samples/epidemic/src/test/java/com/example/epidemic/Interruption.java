@@ -3,11 +3,13 @@ package com.example.epidemic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 
 import com.example.epidemic.Machines.Signal;
 import org.springframework.boot.SpringApplication;
@@ -15,8 +17,11 @@ import org.springframework.boot.SpringApplication;
 /** Ends one process of a sweep by a signal, starts it again, and compares the results with those of one undisturbed worker. */
 final class Interruption {
 
-    /** {@code -Dtest.seed} repeats the choices of a failed test, though not how its processes have met. */
-    static final long SEED = Long.getLong("test.seed", new Random().nextLong());
+    /**
+     * It follows from the commit. {@code -Dtest.seed} repeats the choices of a failed test, though not how its processes
+     * have met.
+     */
+    static final long SEED = Long.getLong("test.seed", seedOfCommit());
 
     /** Each is recognized by the files of the run. The signal may come a little later, on a busy computer. */
     enum Moment {
@@ -35,6 +40,22 @@ final class Interruption {
         this.expected = expected;
         SpringApplication.run(EpidemicApplication.class, with("--epidemic.results=" + expected, "--kay.workers=1",
                 "--spring.main.web-application-type=none").toArray(String[]::new)).close();
+    }
+
+    /** A copy of the sample that git does not know gets a new seed each time. */
+    private static long seedOfCommit() {
+        byte[] commit;
+        try {
+            commit = new ProcessBuilder("git", "rev-parse", "--verify", "--quiet", "HEAD")
+                    .redirectError(Redirect.DISCARD)
+                    .start()
+                    .getInputStream()
+                    .readAllBytes();
+        } catch (IOException _) {
+            commit = new byte[0];
+        }
+        UUID mixed = commit.length == 0 ? UUID.randomUUID() : UUID.nameUUIDFromBytes(commit);
+        return Math.floorMod(mixed.getMostSignificantBits(), 1_000_000_000_000L); // short enough to be typed
     }
 
     private static List<String> with(String... more) {

@@ -93,9 +93,14 @@ final class Machines implements AutoCloseable {
         await().atMost(PATIENCE).until(() -> !process.isAlive());
     }
 
-    /** Gives up at once if a process ends by an error of its own. */
+    /** Looks often, as a moment such as a checkpoint is soon over. */
     void waitUntil(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).pollInSameThread().pollInterval(Duration.ofMillis(2)).until(() -> {
+        waitUntil(condition, Duration.ofMillis(2));
+    }
+
+    /** Gives up at once if a process ends by an error of its own. */
+    private void waitUntil(Callable<Boolean> condition, Duration pause) {
+        await().atMost(PATIENCE).pollInSameThread().pollInterval(pause).until(() -> {
             assertThat(processes).as("the processes").noneMatch(one -> !one.isAlive() && one.exitValue() == 1);
             return condition.call();
         });
@@ -104,7 +109,7 @@ final class Machines implements AutoCloseable {
     void waitForTheEndOf(IntPredicate machines) {
         List<Process> chosen =
                 IntStream.range(0, processes.length).filter(machines).mapToObj(i -> processes[i]).toList();
-        waitUntil(() -> chosen.stream().noneMatch(Process::isAlive));
+        waitUntil(() -> chosen.stream().noneMatch(Process::isAlive), Duration.ofMillis(100));
         assertThat(chosen).extracting(Process::exitValue).as("the exit codes").allMatch(code -> code == 0);
     }
 

@@ -2,6 +2,7 @@ package com.example.epidemic;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,13 +32,20 @@ class ThreeMachinesTests {
         interruption = new Interruption(expected);
     }
 
-    /** Each machine gets each signal, and each moment occurs. */
+    /**
+     * In six cases, each machine gets each signal, and each moment occurs. The seed picks one with each signal, and
+     * {@code -Dtest.effort=3} takes all.
+     */
     static Stream<Arguments> signals() {
         Random random = new Random(Interruption.SEED);
         int first = random.nextInt(Moment.values().length);
-        return IntStream.range(0, 6)
+        int stride = Math.ceilDiv(3, Math.max(1, Integer.getInteger("test.effort", 1)));
+        List<Arguments> all = IntStream.range(0, 6)
                 .mapToObj(i -> Arguments.of(i / 2, Signal.values()[i % 2],
-                        Moment.values()[(first + i) % Moment.values().length], new Random(random.nextLong())));
+                        Moment.values()[(first + i) % Moment.values().length], new Random(random.nextLong())))
+                .toList();
+        return IntStream.iterate(Math.floorMod(Interruption.SEED, stride), i -> i < all.size(), i -> i + stride)
+                .mapToObj(all::get);
     }
 
     @Test

@@ -31,14 +31,12 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.chrome.ChromeDriver;
 
 import io.kay.demo.Client.Answer;
-import io.kay.fixtures.Effort;
 import io.kay.fixtures.FreePorts;
-import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 /**
  * One city on three machines, each a process of its own. The tests share them and a browser, and leave all three
- * driving. The seed picks one half of the tests, and {@code -Dtest.effort=2} takes both.
+ * driving.
  */
 @Slow
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -100,11 +98,6 @@ class ThreeMachinesIT {
         }
     }
 
-    /** Each half has one test that kills a machine. */
-    private static void assumePicked(int half) {
-        Seeds.assumePicked(Effort.stride(2, 2), "half " + half);
-    }
-
     private static SharedCity seenBy(CityProcess city) {
         return new SharedCity(city.client());
     }
@@ -118,7 +111,6 @@ class ThreeMachinesIT {
     @Test
     @Order(1)
     void theOthersGoOnWhenAMachineIsKilledAndNoCarIsLost() throws Exception {
-        assumePicked(1);
         for (CityProcess city : cities) {
             assertThat(city.client().get("/").body()).contains("A living city");
             seenBy(city).awaitCrossings();
@@ -149,7 +141,6 @@ class ThreeMachinesIT {
     @Test
     @Order(2)
     void aPageShowsAndResolvesThePanicOfAnotherMachineEvenAfterItsRestart() throws Exception {
-        assumePicked(2);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
         Chromium.open(browser, city.client().base());
@@ -208,7 +199,6 @@ class ThreeMachinesIT {
 
     @Test
     void thePanelSaysThatACarHasLeftWhichIsRemovedBehindABorder() {
-        assumePicked(1);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
         Chromium.open(browser, city.client().base());
@@ -238,7 +228,6 @@ class ThreeMachinesIT {
 
     @Test
     void aPageShowsTheCarsOfAllDistricts() {
-        assumePicked(2);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
         Chromium.open(browser, city.client().base());
@@ -250,7 +239,6 @@ class ThreeMachinesIT {
 
     @Test
     void theInspectorFollowsACarByItsPlateToAnotherMachine() {
-        assumePicked(1);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
         int plate = city.client().get("/actuator/kay/types/Car/instances?limit=1").get("$.instances[0].state.plate");
@@ -262,7 +250,6 @@ class ThreeMachinesIT {
 
     @Test
     void aCarIsFollowedAcrossABorder() throws IOException {
-        assumePicked(2);
         CityProcess city = cities.getFirst();
         seenBy(city).awaitStates("home", "there", "there");
         String car = city.client().call("POST", "/api/cars?count=1").<List<String>>get("$.ids").getFirst();

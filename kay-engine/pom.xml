@@ -274,7 +274,7 @@
             </dependencies>
         </profile>
         <profile>
-            <id>ci</id>
+            <id>second-tier</id>
             <activation>
                 <property>
                     <name>env.CI</name>
@@ -282,7 +282,7 @@
                 </property>
             </activation>
             <properties>
-                <!-- With all of the JIT: it is the second tier that reorders reads and writes. -->
+                <!-- The JIT's second tier reorders reads and writes. Tests of concurrency need it, so they are in no turn. -->
                 <argLine/>
             </properties>
         </profile>

@@ -25,7 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 import io.kay.fixtures.Slow;
 
-/** The million sensors of the guide to broadcasts. {@code TutorialIT} runs the README's service. */
+/** The million sensors of the guide to broadcasts. {@code QuickStartIT} runs the README's service. */
 @ExtendWith(OutputCaptureExtension.class)
 @Slow
 class QuickStartTest {

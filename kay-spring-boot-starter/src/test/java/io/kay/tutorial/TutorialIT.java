@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.Slow;
 
-/** Follows the README and the tutorial from an empty folder. */
+/** Follows the tutorial and other guides from an empty folder. */
 @Slow
 @EnabledOnOs(OS.LINUX)
 class TutorialIT {
@@ -45,11 +45,6 @@ class TutorialIT {
     @Test
     void theTutorialLeadsToThreePods() throws Exception {
         reader.follow(tutorial);
-    }
-
-    @Test
-    void theServiceOfTheReadmeSurvivesAKill() throws Exception {
-        reader.follow(quickStart);
     }
 
     @Test

@@ -8,13 +8,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.awaitility.Awaitility;
+
+import io.kay.fixtures.Jvm;
 
 /** A city in a process of its own that has started. */
 final class CityProcess implements AutoCloseable {
@@ -33,13 +34,10 @@ final class CityProcess implements AutoCloseable {
      */
     CityProcess(Path output, List<String> settings) throws IOException {
         this.output = output;
-        List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx512m", "-XX:TieredStopAtLevel=1", "-Djava.io.tmpdir=" + output.getParent(), "-cp",
-                System.getProperty("java.class.path"),
-                DemoApplication.class.getName(),
-                "--server.port=0"));
-        command.addAll(settings);
-        process = new ProcessBuilder(command).directory(output.getParent().toFile())
+        ProcessBuilder java = Jvm.quick("-Xmx512m", "-Djava.io.tmpdir=" + output.getParent())
+                .main(DemoApplication.class, "--server.port=0");
+        java.command().addAll(settings);
+        process = java.directory(output.getParent().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
@@ -69,8 +67,7 @@ final class CityProcess implements AutoCloseable {
     /** How many objects of a class are in its heap, after a garbage collection. */
     long instances(String type) {
         try {
-            Process jcmd = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                    Long.toString(process.pid()), "GC.class_histogram").start();
+            Process jcmd = Jvm.tool("jcmd", Long.toString(process.pid()), "GC.class_histogram").start();
             try (BufferedReader lines = jcmd.inputReader()) {
                 return lines.lines()
                         .map(line -> line.strip().split("\\s+"))

@@ -20,6 +20,7 @@ import io.kay.SnapshotSettings;
 import io.kay.alarms.Sleeper.Call;
 import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Slow;
 
@@ -69,9 +70,8 @@ class AlarmCrashTest {
     /** Returns the number of calls that the state holds after a restart. */
     private long restartAfter(String end) throws Exception {
         Path output = directory.resolve("output");
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Child.class.getName(),
-                directory.toString(), end).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process child = Jvm.quick("-Xmx256m")
+                .main(Child.class, directory.toString(), end).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             assertThat(child.waitFor()).as("%s", Files.readString(output)).isZero();
         } finally {

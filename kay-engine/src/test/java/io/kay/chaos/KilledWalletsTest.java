@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.simulation.ClockProbe;
@@ -77,11 +78,8 @@ class KilledWalletsTest {
 
     /** In every fourth run the disk stalls before the kill. Only through an open gate do clients then go on. */
     private void runAndKill(int run, boolean gateOpen) throws Exception {
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-ea", "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xlog:disable",
-                "-Djava.io.tmpdir=" + directory, "-cp", System.getProperty("java.class.path"),
-                WalletProcess.class.getName(), directory.resolve("state").toString(), String.valueOf(run),
-                String.valueOf(gateOpen)).redirectError(directory.resolve("errors").toFile()).start();
+        Process child = Jvm.quick("-ea", "-Xmx256m", "-XX:-UsePerfData", "-Xlog:disable", "-Djava.io.tmpdir=" + directory)
+                .main(WalletProcess.class, directory.resolve("state").toString(), String.valueOf(run), String.valueOf(gateOpen)).redirectError(directory.resolve("errors").toFile()).start();
         try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8)) {
             readFacts(lines, 100 + random.nextInt(800));
             if (run % 4 == 1) {

@@ -8,7 +8,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Seeds;
 
 /**
@@ -88,9 +88,8 @@ class CrashTest {
     }
 
     private Process start(Path directory, int round, Path errors) throws IOException {
-        return new ProcessBuilder(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Child.class.getName(),
-                directory.toString(), Long.toString(round * NUMBERS_OF_A_ROUND), Long.toString(random.nextLong())))
+        return Jvm.quick("-Xmx256m")
+                .main(Child.class, directory.toString(), Long.toString(round * NUMBERS_OF_A_ROUND), Long.toString(random.nextLong()))
                 .redirectError(errors.toFile())
                 .start();
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
@@ -19,6 +18,7 @@ import io.kay.ResumeAction;
 import io.kay.engine.Clerk;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -85,9 +85,8 @@ class ExitTest {
     /** Returns the output of the process. */
     private String leave(Leaver.Place place, int workers, boolean commits) throws Exception {
         Path errors = directory.resolve("errors.txt");
-        Process process = new ProcessBuilder(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Leaver.class.getName(),
-                directory.toString(), place.name(), Integer.toString(workers), Boolean.toString(commits)))
+        Process process = Jvm.quick("-Xmx256m")
+                .main(Leaver.class, directory.toString(), place.name(), Integer.toString(workers), Boolean.toString(commits))
                 .redirectErrorStream(true)
                 .redirectOutput(errors.toFile())
                 .start();

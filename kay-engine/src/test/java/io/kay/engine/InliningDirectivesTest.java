@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 @Slow
@@ -30,10 +31,8 @@ class InliningDirectivesTest {
     @ParameterizedTest
     @ValueSource(strings = {"collect", "send"})
     void theJitMustInlineTheHandlersOfALaterSystemIntoTheirLoops(String way) throws Exception {
-        Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xbatch",
-                "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*", "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:+PrintInlining", "-cp",
-                System.getProperty("java.class.path"), TwoSystems.class.getName(), way).redirectErrorStream(true)
+        Process jvm = Jvm.ordinary("-Xbatch", "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*", "-XX:+UnlockDiagnosticVMOptions", "-XX:+PrintInlining")
+                .main(TwoSystems.class, way).redirectErrorStream(true)
                 .start();
         List<String> lines = jvm.inputReader().lines().filter(line -> line.contains("Voter::count")).toList();
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.engine.IntervalBank.Acknowledged;
 import io.kay.engine.IntervalBank.Statement;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -81,11 +82,8 @@ class KilledIntervalBankTest {
     }
 
     private Run runAndKill(boolean stalls) throws Exception {
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-ea", "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xlog:disable",
-                "-Dtest.interval.millis=" + IntervalBank.INTERVAL.toMillis(), "-Djava.io.tmpdir=" + directory, "-cp",
-                System.getProperty("java.class.path"), IntervalBank.class.getName(),
-                directory.resolve("state").toString()).redirectError(directory.resolve("errors").toFile()).start();
+        Process child = Jvm.quick("-ea", "-Xmx256m", "-XX:-UsePerfData", "-Xlog:disable", "-Dtest.interval.millis=" + IntervalBank.INTERVAL.toMillis(), "-Djava.io.tmpdir=" + directory)
+                .main(IntervalBank.class, directory.resolve("state").toString()).redirectError(directory.resolve("errors").toFile()).start();
         List<Acknowledged> orders = new ArrayList<>();
         try (BufferedReader lines = child.inputReader(StandardCharsets.US_ASCII)) {
             long commit = 5 + random.nextInt(4);

@@ -29,6 +29,7 @@ import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.RefusedException;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
@@ -43,9 +44,8 @@ class ReportsTest {
     static void provokeErrors(@TempDir Path directory) throws IOException, InterruptedException {
         Path output = directory.resolve("output");
         String log = "-Dorg.slf4j.simpleLogger.log.io.kay";
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", log + "=trace", log + ".Panic=trace", log + ".RefusedException=trace", "-cp",
-                System.getProperty("java.class.path"), ReportsTest.class.getName(), directory.toString())
+        Process process = Jvm.quick(log + "=trace", log + ".Panic=trace", log + ".RefusedException=trace")
+                .main(ReportsTest.class, directory.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.SnapshotSettings;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.internal.memory.ChunkStorage;
 
@@ -69,15 +68,12 @@ class RuntimesTest {
     }
 
     private String run(String... options) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xbatch",
-                "-XX:+UnlockDiagnosticVMOptions", "-XX:+PrintInlining", "-XX:CompileCommand=quiet",
-                "-XX:CompileCommand=compileonly," + PROGRAM + "::caller",
-                "-Dorg.slf4j.simpleLogger.log.io.kay.engine.InliningDirectives=debug"));
-        command.addAll(List.of(options));
         Path state = Files.createTempDirectory(directory, "state");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), PROGRAM, state.toString()));
-        Process jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process jvm = Jvm.ordinary("-Xbatch", "-XX:+UnlockDiagnosticVMOptions", "-XX:+PrintInlining",
+                "-XX:CompileCommand=quiet", "-XX:CompileCommand=compileonly," + PROGRAM + "::caller",
+                "-Dorg.slf4j.simpleLogger.log.io.kay.engine.InliningDirectives=debug")
+                .options(options)
+                .main(PROGRAM, state.toString()).redirectErrorStream(true).start();
         String said = jvm.inputReader().readAllAsString();
         assertThat(jvm.waitFor()).as(said).isZero();
         assertThat(said).contains("7 votes, 1 saved");

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 @Slow
@@ -19,8 +19,8 @@ class ResidentSizeTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void memoryOfListsThatGrewGoesBackToTheOperatingSystem() throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m", "-cp", System.getProperty("java.class.path"), ResidentSize.class.getName())
+        Process process = Jvm.ordinary("-Xmx64m")
+                .main(ResidentSize.class)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         List<Long> kilobytes = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines()

@@ -32,6 +32,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** A handler throws for each of a million messages, in a process with commits and 256 MB each on and off the heap. */
@@ -135,10 +136,8 @@ class FloodOfFailuresTest {
     /** Returns the log. */
     private String run(Flood flood) throws Exception {
         Path log = directory.resolve("log.txt");
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-Dorg.slf4j.simpleLogger.log.io.kay.Panic=info",
-                "-cp", System.getProperty("java.class.path"), getClass().getName(),
-                directory.resolve("state").toString(), flood.name()).redirectErrorStream(true)
+        Process child = Jvm.ordinary("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-Dorg.slf4j.simpleLogger.log.io.kay.Panic=info")
+                .main(getClass(), directory.resolve("state").toString(), flood.name()).redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {

@@ -32,6 +32,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.heap.Archives.Archive;
 import io.kay.heap.Archives.Book;
@@ -144,12 +145,8 @@ class SmallHeapTest {
     private String run(int heapMegabytes, Step step, Way way, End end, PanicScope scope)
             throws IOException, InterruptedException {
         Path errors = directory.resolve("errors.txt");
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(),
-                "-Xmx" + heapMegabytes + "m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError",
-                "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), getClass().getName(),
-                directory.resolve("state").toString(),
-                step.name(), way.name(), end.name(), scope.name()).redirectError(errors.toFile()).start();
+        Process child = Jvm.quick("-Xmx" + heapMegabytes + "m", "-XX:+ExitOnOutOfMemoryError")
+                .main(getClass(), directory.resolve("state").toString(), step.name(), way.name(), end.name(), scope.name()).redirectError(errors.toFile()).start();
         try (BufferedReader out = child.inputReader()) {
             List<String> lines = new ArrayList<>();
             for (String line = out.readLine(); line != null; line = out.readLine()) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.ActorSystem;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.KilledJournals;
 import io.kay.fixtures.Slow;
 import io.kay.requests.Sales.Ledger;
@@ -57,9 +58,8 @@ class KilledOrdersTest {
 
     @Test
     void eachRetryGetsItsAnswerAndPaysNothing() throws Exception {
-        Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), getClass().getName(),
-                directory.toString()).redirectErrorStream(true).start();
+        Process child = Jvm.quick("-Xmx256m")
+                .main(getClass(), directory.toString()).redirectErrorStream(true).start();
         try (BufferedReader lines = child.inputReader()) {
             assertThat(lines.lines().anyMatch("paid"::equals)).isTrue();
         } finally {

@@ -26,6 +26,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
@@ -180,8 +181,8 @@ class LockTest {
     }
 
     private Process launch(Class<?> main) throws IOException {
-        return new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-cp",
-                System.getProperty("java.class.path"), main.getName(), directory.toString()).redirectErrorStream(true)
+        return Jvm.quick()
+                .main(main, directory.toString()).redirectErrorStream(true)
                 .start();
     }
 

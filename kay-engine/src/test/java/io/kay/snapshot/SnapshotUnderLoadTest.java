@@ -27,6 +27,7 @@ import io.kay.dispatch.Dependencies;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.snapshot.Mill.Build;
@@ -72,9 +73,8 @@ class SnapshotUnderLoadTest {
 
     @Test
     void workersWaitForHardlyAnyClassAtTheFirstCut() throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m", "-Xlog:class+load:stdout:tid", "-cp", System.getProperty("java.class.path"),
-                FirstCut.class.getName(), directory.toString())
+        Process process = Jvm.ordinary("-Xmx64m", "-Xlog:class+load:stdout:tid")
+                .main(FirstCut.class, directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         List<String> fromTheCutOn = process.inputReader(StandardCharsets.UTF_8)

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +24,7 @@ import io.kay.Id;
 import io.kay.Message;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.start.StartNote;
@@ -63,11 +63,9 @@ class StuckTest {
     /** Runs a process to its end, and returns its output. */
     private String run(Fault fault, int stuckSeconds, int status, String... options) throws Exception {
         Path output = logs.resolve("output.txt");
-        List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElseThrow()));
-        command.addAll(List.of(options));
-        command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                Report.class.getName(), directory.toString(), fault.name(), Integer.toString(stuckSeconds)));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = Jvm.quick(options)
+                .options("-Xmx256m")
+                .main(Report.class, directory.toString(), fault.name(), Integer.toString(stuckSeconds)).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         var _ = process.waitFor(60, TimeUnit.SECONDS);
         assertThat(process.destroyForcibly().waitFor()).as(Files.readString(output)).isEqualTo(status);
         return Files.readString(output);

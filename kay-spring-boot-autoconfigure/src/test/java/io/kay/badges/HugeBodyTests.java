@@ -9,13 +9,13 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.kay.city.RunningCity;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** Bodies of 100 MB, to a process with default settings that ends if its 256 MB of heap run out. */
@@ -37,9 +37,9 @@ class HugeBodyTests {
     @Test
     @Timeout(180)
     void aHugeBodyIsRefusedUnlessTheApplicationStreamsIt() throws Exception {
-        Process server = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-cp",
-                System.getProperty("java.class.path"), HugeBodyTests.class.getName()).redirectErrorStream(true).start();
+        Process server = Jvm.quick("-Xmx256m", "-XX:+ExitOnOutOfMemoryError")
+                .archived()
+                .main(HugeBodyTests.class).redirectErrorStream(true).start();
         try {
             String ready = server.inputReader().lines().filter(it -> it.startsWith("port ")).findFirst().orElseThrow();
             int port = Integer.parseInt(ready.substring("port ".length()));

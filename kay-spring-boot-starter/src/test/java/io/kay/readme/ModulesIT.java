@@ -123,7 +123,7 @@ class ModulesIT {
     void springOnTheClassPathUsesTheEngineOnTheModulePath() throws Exception {
         Documentation.compile(Documentation.blocks(Documentation.root().resolve("docs/broadcasts.md"), "java"), folder);
 
-        Programs.Ended program = Programs.run(folder, "-XX:TieredStopAtLevel=1", "-p", ENGINE, "--add-modules",
+        Programs.Ended program = Programs.run(folder, "-p", ENGINE, "--add-modules",
                 "io.kay.engine", "-cp", Programs.path(Programs.starter(), folder), "com.example.SensorsApplication");
 
         assertThat(program.output()).contains("one sensor: 20.5").doesNotContain("WARNING", "Error", "Exception");

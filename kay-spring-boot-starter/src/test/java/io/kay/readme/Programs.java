@@ -6,12 +6,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import io.kay.fixtures.Jvm;
 
 /** Runs the programs of the guides as a reader does: in a process, without the libraries that only tests have. */
 final class Programs {
@@ -52,11 +53,8 @@ final class Programs {
 
     /** Runs {@code java} in a folder until it ends by itself. */
     static Ended run(Path folder, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of(arguments));
         Path output = Files.createTempFile(folder, "output", ".txt");
-        Process process = new ProcessBuilder(command).directory(folder.toFile())
+        Process process = Jvm.quick().command(arguments).directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Jvm;
 
 /** The chat and the agent of the guide to streaming, in a process with only the dependencies that the guide names. */
 final class StreamingApplication implements AutoCloseable {
@@ -102,15 +103,14 @@ final class StreamingApplication implements AutoCloseable {
     private Process launch() throws IOException {
         List<Path> libraries = new ArrayList<>(Programs.starter());
         libraries.addAll(Programs.artifacts((withAgent ? "kay-events|" : "") + OF_BOTH + "|" + web.artifacts));
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-                        "-Xmx256m", "-cp", Programs.path(libraries, classes), "com.example.Streaming",
-                        "--server.address=127.0.0.1", "--server.port=" + port));
-        command.addAll(arguments);
+        ProcessBuilder java = Jvm.quick("-Xmx256m")
+                .classPath(Programs.path(libraries, classes))
+                .main("com.example.Streaming", "--server.address=127.0.0.1", "--server.port=" + port);
+        java.command().addAll(arguments);
         if (withAgent) {
-            command.add("--kay.storage=file:state");
+            java.command().add("--kay.storage=file:state");
         }
-        Process started = new ProcessBuilder(command).directory(folder.toFile())
+        Process started = java.directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())
                 .start();

@@ -50,6 +50,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
@@ -480,9 +481,8 @@ class UserCodeTableTest {
     private void checkExit(String name) throws Exception {
         Seeds.assumePicked(Effort.stride(5, 5), name);
         Path output = folder.resolve("output.txt");
-        Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx128m",
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-                Leaver.class.getName(), name).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = Jvm.quick("-Xmx128m")
+                .main(Leaver.class, name).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("ended by itself").isTrue();
             assertThat(process.exitValue()).as(Files.readString(output)).isZero();

@@ -22,6 +22,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.engine.KeptPanics;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.inspect.FieldChange;
 import io.kay.inspect.Inspector;
@@ -220,9 +221,8 @@ class LargeStateTest {
     /** 27 million ints are 108 MB outside the heap; on it they would not fit even once as objects. */
     @Test
     void aSmallHeapIsEnoughToLookAtALargeInstanceAndToKeepItsPanic() throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", "-Xmx64m", "-cp", System.getProperty("java.class.path"),
-                SmallHeap.class.getName()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        Process process = Jvm.ordinary("--enable-native-access=ALL-UNNAMED", "-Xmx64m")
+                .main(SmallHeap.class).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         String said = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
 
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();

@@ -27,6 +27,7 @@ import io.kay.ResumeAction;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.query.QuerySource;
@@ -87,14 +88,11 @@ class SmallHeapQueriesTest {
     }
 
     private List<String> run(String scenario, String... options) throws Exception {
-        List<String> command =
-                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx128m", "-XX:MaxDirectMemorySize=1g", "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of(options));
-        command.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), SmallHeapQueriesTest.class.getName(), scenario));
         Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        // Some scenarios choose their collector.
+        Process process = Jvm.ordinary("-Xmx128m", "-XX:MaxDirectMemorySize=1g", "-XX:TieredStopAtLevel=1")
+                .options(options)
+                .main(SmallHeapQueriesTest.class, scenario).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             assertThat(process.waitFor(TIMEOUT)).as("it has ended").isTrue();
             return Files.readAllLines(output);

@@ -27,6 +27,7 @@ import io.kay.cluster.Porter.Block;
 import io.kay.cluster.Porter.Count;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** The domains of a pod share their threads and their commits, but a handler holds up only its own. */
@@ -176,9 +177,8 @@ class BlockedHandlersTest {
     @Test
     void aHandlerThatExitsIsRolledBackAndThePodStops() throws IOException, InterruptedException {
         Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Exiting.class.getName(),
-                directory.toString()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = Jvm.quick()
+                .main(Exiting.class, directory.toString()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
         } finally {

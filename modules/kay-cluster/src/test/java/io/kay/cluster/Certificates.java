@@ -15,6 +15,8 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
+import io.kay.fixtures.Jvm;
+
 /** An authority of its own, made by keytool, and certificates of it. */
 public final class Certificates {
 
@@ -55,12 +57,9 @@ public final class Certificates {
     }
 
     private void keytool(String... arguments) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        command.add("-J-XX:TieredStopAtLevel=1");
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-keystore", directory.resolve("keys.p12").toString(), "-storepass", PASSWORD));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder keytool = Jvm.tool("keytool", arguments);
+        keytool.command().addAll(List.of("-keystore", directory.resolve("keys.p12").toString(), "-storepass", PASSWORD));
+        Process process = keytool.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes());
         assertThat(process.waitFor()).as(output).isZero();
     }

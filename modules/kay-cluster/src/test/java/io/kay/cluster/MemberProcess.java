@@ -8,11 +8,12 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.kay.fixtures.Jvm;
 
 /** A running machine. What it writes is kept and printed. */
 final class MemberProcess implements AutoCloseable {
@@ -34,11 +35,9 @@ final class MemberProcess implements AutoCloseable {
 
     MemberProcess(String name, Host host, String classPath, Class<?> main, List<String> arguments) throws IOException {
         this.name = name;
-        List<String> command = new ArrayList<>(host.launcher());
-        command.addAll(List.of(ProcessHandle.current().info().command().orElseThrow(), "-Xmx128m",
-                "-XX:TieredStopAtLevel=1", "-cp", classPath, main.getName()));
-        command.addAll(arguments);
-        process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        ProcessBuilder java = Jvm.quick("-Xmx128m").classPath(classPath).main(main, arguments.toArray(String[]::new));
+        java.command().addAll(0, host.launcher());
+        process = java.redirectErrorStream(true).start();
         commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         reader = Thread.ofPlatform().daemon().start(this::read);
     }

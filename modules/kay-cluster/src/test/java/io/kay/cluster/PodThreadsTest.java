@@ -15,6 +15,7 @@ import io.kay.Actor;
 import io.kay.annotation.ActorType;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** Counts the workers and threads of pods in a process that sees 64 CPUs. */
@@ -26,10 +27,8 @@ class PodThreadsTest {
     @Test
     void theDomainsOfAPodDivideItsCores(@TempDir Path directory) throws IOException, InterruptedException {
         Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:ActiveProcessorCount=64", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m", "-cp",
-                System.getProperty("java.class.path"), Counting.class.getName(), directory.toString(),
-                Integer.toString(FreePorts.two()), Integer.toString(FreePorts.two()))
+        Process process = Jvm.quick("-XX:ActiveProcessorCount=64", "-Xmx512m")
+                .main(Counting.class, directory.toString(), Integer.toString(FreePorts.two()), Integer.toString(FreePorts.two()))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** Runs {@link SilentNameServerMain}, as a process has only one resolver. It has to end by itself. */
@@ -41,12 +42,9 @@ class SilentNameServerIT {
         Files.writeString(services.resolve(InetAddressResolverProvider.class.getName()),
                 MockNameServer.class.getName());
         Path log = directory.resolve("log");
-        Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-Xmx128m",
-                "-XX:TieredStopAtLevel=1", "--sun-misc-unsafe-memory-access=deny",
-                "-Dorg.slf4j.simpleLogger.log.org.jgroups=warn", "-cp",
-                directory + File.pathSeparator + System.getProperty("java.class.path"),
-                SilentNameServerMain.class.getName(), directory.toString(), keys.toString(),
-                Integer.toString(FreePorts.two()), discovery).redirectErrorStream(true)
+        Process process = Jvm.quick("-Xmx128m", "--sun-misc-unsafe-memory-access=deny", "-Dorg.slf4j.simpleLogger.log.org.jgroups=warn")
+                .classPath(directory + File.pathSeparator + System.getProperty("java.class.path"))
+                .main(SilentNameServerMain.class, directory.toString(), keys.toString(), Integer.toString(FreePorts.two()), discovery).redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Pods;
 import io.kay.fixtures.Slow;
 
@@ -26,10 +27,9 @@ class TrainingRunTests {
     }
 
     private static void train(boolean onPods, Path folder) throws IOException {
-        ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Dspring.context.exit=onRefresh", "-Djava.io.tmpdir=" + folder, "-cp",
-                System.getProperty("java.class.path"), Bank.class.getName());
+        ProcessBuilder java = Jvm.quick("-Dspring.context.exit=onRefresh", "-Djava.io.tmpdir=" + folder)
+                .archived()
+                .main(Bank.class);
         Pods.clusterArguments("pod", "jdbc:postgresql://127.0.0.1:" + FreePorts.two() + "/none", 4)
                 .stream()
                 .filter(argument -> onPods || !argument.startsWith("--kay.cluster"))

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Jvm;
 
 /** A process of {@link BankMain}, with an empty disk. Any thread. */
 final class BankPod implements AutoCloseable {
@@ -36,12 +37,8 @@ final class BankPod implements AutoCloseable {
     BankPod(String name, int port, boolean fixed, Duration patience, Path folder, PGSimpleDataSource database,
             String schema) throws IOException {
         log = folder.resolve(name + ".log");
-        process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-ea",
-                "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-D" + Account.FIXED + "=" + fixed,
-                "-Dorg.slf4j.simpleLogger.showDateTime=true", "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
-                "-cp", System.getProperty("java.class.path"), BankMain.class.getName(), name, "" + port,
-                folder.resolve(name).toString(), database.getUrl(), database.getUser(), database.getPassword(), schema,
-                patience.toString())
+        process = Jvm.quick("-ea", "-Xmx256m", "-D" + Account.FIXED + "=" + fixed, "-Dorg.slf4j.simpleLogger.showDateTime=true", "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS")
+                .main(BankMain.class, name, "" + port, folder.resolve(name).toString(), database.getUrl(), database.getUser(), database.getPassword(), schema, patience.toString())
                 .redirectError(log.toFile())
                 .start();
         commands = new PrintWriter(process.getOutputStream(), true, UTF_8);

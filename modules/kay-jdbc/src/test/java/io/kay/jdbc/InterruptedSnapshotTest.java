@@ -20,6 +20,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.remote.Pace;
@@ -90,10 +91,8 @@ class InterruptedSnapshotTest extends MarkFixture {
 
     private void kill(Step step, Path cache) throws IOException {
         Path log = temp.resolve("killed.log");
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-ea",
-                "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                Notebook.class.getName(), database.getUrl(), database.getUser(), database.getPassword(), schema,
-                cache.toString(), "" + step.removes(), "" + step.number()).redirectErrorStream(true)
+        Process process = Jvm.quick("-ea", "-Xmx256m")
+                .main(Notebook.class, database.getUrl(), database.getUser(), database.getPassword(), schema, cache.toString(), "" + step.removes(), "" + step.number()).redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         // The log has as many rows as the commits happened to be, so a run may lack the last step of the rehearsal.

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -24,6 +23,7 @@ import io.kay.Actors;
 import io.kay.NoSuchInstanceException;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.stale.StaleReads;
@@ -123,9 +123,8 @@ class StaleReadsTest extends StoreFixture {
         DatabaseProxy proxy = closing(new DatabaseProxy());
         String url = ((PGSimpleDataSource) proxy.source()).getUrl() + "&user=" + database.getUser() + "&password="
                 + database.getPassword();
-        Process frozen = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp",
-                System.getProperty("java.class.path"), Shelves.class.getName(), url, schema, temp.toString())
+        Process frozen = Jvm.quick()
+                .main(Shelves.class, url, schema, temp.toString())
                 .redirectError(temp.resolve("log").toFile())
                 .start();
         closing(() -> frozen.destroyForcibly().waitFor());

@@ -11,7 +11,6 @@ import java.security.KeyStore;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,6 +18,8 @@ import java.util.stream.IntStream;
 
 import org.postgresql.ds.PGSimpleDataSource;
 import org.testcontainers.postgresql.PostgreSQLContainer;
+
+import io.kay.fixtures.Jvm;
 
 /** A server with TLS, for the tests of a failing network. The sessions that they abandon there disturb no other test. */
 final class TlsPostgres {
@@ -81,12 +82,9 @@ final class TlsPostgres {
         Path directory = Files.createTempDirectory("keys");
         Path file = directory.resolve("server.p12");
         try {
-            List<String> command = new ArrayList<>(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore",
-                    file.toString()));
-            command.addAll(List.of("-genkeypair", "-alias", "server", "-keyalg", "EC", "-groupname", "secp256r1",
-                    "-dname", "CN=localhost", "-storepass", PASSWORD));
-            assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+            ProcessBuilder keytool = Jvm.tool("keytool", "-keystore", file.toString(), "-genkeypair", "-alias", "server",
+                    "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=localhost", "-storepass", PASSWORD);
+            assertThat(keytool.start().waitFor()).isZero();
             return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
         } finally {
             Files.deleteIfExists(file);

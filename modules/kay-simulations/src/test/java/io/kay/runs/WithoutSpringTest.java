@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystem;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** A process that has only the engine, this module and their libraries. */
@@ -42,9 +43,9 @@ class WithoutSpringTest {
                 .filter(NEEDED.asMatchPredicate())
                 .collect(Collectors.joining(File.pathSeparator));
         Path log = folder.resolve("log");
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", classPath, Main.class.getName(), folder.toString(),
-                Integer.toString(fatalTick)).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        Process process = Jvm.quick()
+                .classPath(classPath)
+                .main(Main.class, folder.toString(), Integer.toString(fatalTick)).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             assertThat(process.waitFor(Flu.LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } finally {

@@ -13,6 +13,7 @@ import com.sun.management.ThreadMXBean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /**
@@ -26,9 +27,8 @@ class GarbageTest {
     void putsQueriesAndSortsMakeNoObjectsEvenWithManyTypesOfRecords(@TempDir Path folder)
             throws IOException, InterruptedException {
         Path output = folder.resolve("output");
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xbatch", "-XX:+UseSerialGC", "-Xmx128m", "-cp", System.getProperty("java.class.path"),
-                Model.class.getName()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+        Process process = Jvm.ordinary("-Xbatch", "-XX:+UseSerialGC", "-Xmx128m")
+                .main(Model.class).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
             assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(output)).isZero();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
@@ -57,10 +58,8 @@ class KilledMigrationTest {
             Stocks.fill(system, ITEMS);
         }
         for (int kill = 0; kill < KILLS; kill++) {
-            Process child = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "-ea",
-                    "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Djava.io.tmpdir=" + directory, "-cp",
-                    System.getProperty("java.class.path"), Child.class.getName(), state.toString(),
-                    String.valueOf(100 + 2 * ITEMS * kill / KILLS)).redirectErrorStream(true).start();
+            Process child = Jvm.quick("-ea", "-Xmx128m", "-Djava.io.tmpdir=" + directory)
+                    .main(Child.class, state.toString(), String.valueOf(100 + 2 * ITEMS * kill / KILLS)).redirectErrorStream(true).start();
             try {
                 List<String> log = new ArrayList<>();
                 assertThat(child.inputReader(StandardCharsets.UTF_8).lines().peek(log::add).anyMatch("reached"::equals))

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.time.Duration;
 import java.util.BitSet;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import io.kay.city.RunningCity;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.vault.Coin;
 
@@ -44,11 +44,9 @@ class LargeExportTests {
     }
 
     private static void readBack(String webApplicationType) throws Exception {
-        Process server = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1",
-                "-Dspring.devtools.restart.enabled=false", "-cp", System.getProperty("java.class.path"),
-                LargeExportTests.class.getName(), "kay.packages=io.kay.vault", "logging.level.root=error",
-                "management.endpoint.kay.show-values=always", "spring.main.web-application-type=" + webApplicationType)
+        Process server = Jvm.quick("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-Dspring.devtools.restart.enabled=false")
+                .archived()
+                .main(LargeExportTests.class, "kay.packages=io.kay.vault", "logging.level.root=error", "management.endpoint.kay.show-values=always", "spring.main.web-application-type=" + webApplicationType)
                 .redirectErrorStream(true)
                 .start();
         try {

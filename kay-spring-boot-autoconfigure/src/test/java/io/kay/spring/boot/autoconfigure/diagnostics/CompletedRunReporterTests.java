@@ -14,6 +14,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.kay.ActorSystemStoppedException;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.StateExportedException;
@@ -57,8 +58,9 @@ class CompletedRunReporterTests {
     @Test
     @Slow
     void aSystemThatStopsWithItsProcessIsNoFailure() throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Ending.class.getName())
+        Process process = Jvm.quick()
+                .archived()
+                .main(Ending.class)
                 .redirectErrorStream(true)
                 .start();
 
@@ -68,10 +70,9 @@ class CompletedRunReporterTests {
     @Test
     @Slow
     void aDryRunEndsItsProcessWithStatusZero(@TempDir Path directory) throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Application.class.getName(),
-                "--spring.main.web-application-type=none", "--kay.packages=io.kay.city",
-                "--kay.snapshot.directory=" + directory, "--kay.snapshot.dry-run=true").redirectErrorStream(true)
+        Process process = Jvm.quick()
+                .archived()
+                .main(Application.class, "--spring.main.web-application-type=none", "--kay.packages=io.kay.city", "--kay.snapshot.directory=" + directory, "--kay.snapshot.dry-run=true").redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 

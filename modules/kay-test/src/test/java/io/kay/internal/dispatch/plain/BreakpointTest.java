@@ -27,6 +27,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.transaction.Transactions;
@@ -102,9 +103,8 @@ class BreakpointTest {
 
     @Test
     void noCallTimesOutWhileADebuggerIsAttached(@TempDir Path data) throws Exception {
-        Process program = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0", "-XX:TieredStopAtLevel=1",
-                "-cp", System.getProperty("java.class.path"), BreakpointTest.class.getName(), data.toString())
+        Process program = Jvm.quick("-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0")
+                .main(BreakpointTest.class, data.toString())
                 .redirectErrorStream(true)
                 .start();
         try (BufferedReader output = program.inputReader()) {

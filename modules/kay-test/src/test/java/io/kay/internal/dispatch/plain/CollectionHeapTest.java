@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +22,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** Collections that are larger than the heap grow and shrink, and so are packed several times. */
@@ -80,9 +80,8 @@ class CollectionHeapTest {
 
     @Test
     void packingTakesNoHeapInACallAnUndoneCallOrACallee() throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", "-Xmx24m", "-XX:TieredStopAtLevel=1", "-cp",
-                System.getProperty("java.class.path"), SmallHeap.class.getName()).redirectErrorStream(true).start();
+        Process process = Jvm.quick("--enable-native-access=ALL-UNNAMED", "-Xmx24m")
+                .main(SmallHeap.class).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();

@@ -11,6 +11,7 @@ import java.util.Random;
 
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Jvm;
 
 /**
  * Calls the handlers of {@link RandomLoops} on kay and on an ordinary object, and compares all elements. It runs in a
@@ -29,10 +30,8 @@ public final class LoopRun {
 
     static void inProcess(long seed, Path directory) throws Exception {
         assertThat(Compiler.JAVAC.compile(directory, List.of(), RandomLoops.source(seed))).isEmpty();
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", "-Xms64m", "-Xmx64m", "-Xmn1m", "-XX:MaxDirectMemorySize=1g",
-                "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-                LoopRun.class.getName(), String.valueOf(seed), directory.toString()).redirectErrorStream(true).start();
+        Process process = Jvm.quick("--enable-native-access=ALL-UNNAMED", "-Xms64m", "-Xmx64m", "-Xmn1m", "-XX:MaxDirectMemorySize=1g")
+                .main(LoopRun.class, String.valueOf(seed), directory.toString()).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +23,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.extension.CallRecorder;
@@ -148,10 +148,8 @@ class ManyObjectsTest {
 
     @Test
     void readingReturningAndClearingWorkOrAreRefusedInASmallHeap() throws Exception {
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", "-Xmx48m", "-XX:MaxDirectMemorySize=1g", "-XX:+UseSerialGC",
-                "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-XX:+DisableExplicitGC", "-cp",
-                System.getProperty("java.class.path"), SmallHeap.class.getName()).redirectErrorStream(true).start();
+        Process process = Jvm.quick("--enable-native-access=ALL-UNNAMED", "-Xmx48m", "-XX:MaxDirectMemorySize=1g", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisableExplicitGC")
+                .main(SmallHeap.class).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();

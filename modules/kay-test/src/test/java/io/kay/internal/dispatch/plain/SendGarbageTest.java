@@ -3,7 +3,6 @@ package io.kay.internal.dispatch.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -19,6 +18,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
 
 /** Once the JIT has compiled a handler, its sends by lambda make no objects. */
@@ -77,8 +77,8 @@ class SendGarbageTest {
     /** It needs a JVM of its own, as tests run without the JIT's second tier. With -Xbatch, a busy machine changes nothing. */
     @Test
     void aLambdaThatOnlyPassesValuesAllocatesNothing() throws Exception {
-        Process jvm = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xbatch",
-                "-Xmx128m", "-cp", System.getProperty("java.class.path"), Sending.class.getName())
+        Process jvm = Jvm.ordinary("-Xbatch", "-Xmx128m")
+                .main(Sending.class)
                 .redirectErrorStream(true)
                 .start();
         List<String> lines = jvm.inputReader().lines().toList();

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 import io.kay.cluster.ClusterMember.Luggage;
+import io.kay.fixtures.Certificates;
 
 /**
  * A machine of a cluster as a process of its own. It writes a line for each change that it sees, and does what it reads.

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Certificates;
 import io.kay.fixtures.Slow;
 
 /** Machines as processes, with mutual TLS. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Certificates;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;

@@ -13,6 +13,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Certificates;
 import io.kay.link.LinkView;
 
 /** Two machines with host names and TLS. Once they are linked, the {@link MockNameServer} stops answering. */

@@ -16,6 +16,7 @@ import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreBundle;
 import org.springframework.boot.ssl.jks.JksSslStoreDetails;
 
+import io.kay.fixtures.Certificates;
 import io.kay.fixtures.Slow;
 
 @Slow
@@ -27,14 +28,14 @@ class ClusterCertificatesTests {
 
     private SslBundle bundle(String file) {
         JksSslStoreDetails store = JksSslStoreDetails.forLocation("file:" + directory.resolve(file))
-                .withPassword(Keys.PASSWORD);
+                .withPassword(Certificates.PASSWORD);
         return SslBundle.of(new JksSslStoreBundle(store, store));
     }
 
     @Test
     void newConnectionsUseAnUpdatedBundle() throws Exception {
-        Keys.make(directory.resolve("first.p12"), "first");
-        Keys.make(directory.resolve("second.p12"), "second");
+        Certificates.selfSigned(directory.resolve("first.p12"), "first", "ip:127.0.0.1");
+        Certificates.selfSigned(directory.resolve("second.p12"), "second", "ip:127.0.0.1");
         DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("machines", bundle("first.p12"));
         ClusterCertificates certificates = new ClusterCertificates(bundles, "machines", HOST);
         SSLContext first = certificates.get();
@@ -46,7 +47,7 @@ class ClusterCertificatesTests {
 
     @Test
     void aBundleWithoutAuthoritiesOrAKeyIsRefusedAtTheStartAndAtAReload() throws Exception {
-        Keys.make(directory.resolve("first.p12"), "first");
+        Certificates.selfSigned(directory.resolve("first.p12"), "first", "ip:127.0.0.1");
         SslBundle good = bundle("first.p12");
         KeyStore full = good.getStores().getKeyStore();
         KeyStore empty = KeyStore.getInstance("PKCS12");
@@ -57,8 +58,8 @@ class ClusterCertificatesTests {
         assertThatThrownBy(() -> new ClusterCertificates(bundles, "machines", "127.0.0.2"))
                 .hasMessageContaining("the host 127.0.0.2");
 
-        Map.of(SslStoreBundle.of(full, Keys.PASSWORD, null), "It has no trust store",
-                SslStoreBundle.of(full, Keys.PASSWORD, empty), "Its trust store has no certificate",
+        Map.of(SslStoreBundle.of(full, Certificates.PASSWORD, null), "It has no trust store",
+                SslStoreBundle.of(full, Certificates.PASSWORD, empty), "Its trust store has no certificate",
                 SslStoreBundle.of(null, null, full), "private key",
                 SslStoreBundle.of(empty, null, full), "private key").forEach((stores, reason) -> {
                     bundles.updateBundle("machines", SslBundle.of(stores));
@@ -74,7 +75,7 @@ class ClusterCertificatesTests {
 
     @Test
     void anUnusableUpdateChangesNothing() throws Exception {
-        Keys.make(directory.resolve("first.p12"), "first");
+        Certificates.selfSigned(directory.resolve("first.p12"), "first", "ip:127.0.0.1");
         DefaultSslBundleRegistry bundles = new DefaultSslBundleRegistry("machines", bundle("first.p12"));
         ClusterCertificates certificates = new ClusterCertificates(bundles, "machines", HOST);
         SSLContext first = certificates.get();

@@ -23,6 +23,7 @@ import io.kay.city.Enter;
 import io.kay.city.RunningCity;
 import io.kay.city.RunningCluster;
 import io.kay.city.Where;
+import io.kay.fixtures.Certificates;
 import io.kay.fixtures.Slow;
 
 /** Three applications are one cluster, connected by an SSL bundle. */
@@ -38,12 +39,12 @@ class KayClusterAutoConfigurationTests {
     @BeforeAll
     @Timeout(value = 5, unit = TimeUnit.MINUTES) // they start beside each other
     static void start() throws Exception {
-        Path keys = Keys.make(directory.resolve("keys.p12"), "city");
+        Path keys = Certificates.selfSigned(directory.resolve("keys.p12"), "city", "ip:127.0.0.1");
         cluster = new RunningCluster(directory, "kay.cluster.ssl-bundle=machines",
                 "spring.ssl.bundle.jks.machines.keystore.location=file:" + keys,
-                "spring.ssl.bundle.jks.machines.keystore.password=" + Keys.PASSWORD,
+                "spring.ssl.bundle.jks.machines.keystore.password=" + Certificates.PASSWORD,
                 "spring.ssl.bundle.jks.machines.truststore.location=file:" + keys,
-                "spring.ssl.bundle.jks.machines.truststore.password=" + Keys.PASSWORD,
+                "spring.ssl.bundle.jks.machines.truststore.password=" + Certificates.PASSWORD,
                 "management.endpoint.kay.access=unrestricted", "management.endpoint.health.show-details=always");
         cities = cluster.cities();
         for (RunningCity city : cities) { // links connect, and news of the last machine arrives, after a start

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.kay.cluster.Certificates;
 import io.kay.cluster.ClusterException;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.transport.OwnCertificate;
+import io.kay.fixtures.Certificates;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.Slow;
 

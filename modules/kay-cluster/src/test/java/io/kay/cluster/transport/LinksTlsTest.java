@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Certificates;
 import io.kay.fixtures.Slow;
 import io.kay.internal.link.Channel;
 
@@ -33,18 +32,16 @@ class LinksTlsTest {
     private static final int MESSAGES = 20_000;
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private KeyStore cluster;
-    private KeyStore foreign;
-    private KeyStore elsewhere;
+    private Path cluster;
+    private Path foreign;
+    private Path elsewhere;
     private SSLContext right;
 
     @BeforeAll
-    void makeCertificates(@TempDir Path directory)
-            throws IOException, InterruptedException, GeneralSecurityException {
-        Certificates certificates = new Certificates(directory);
-        cluster = certificates.create("cluster", "ip:127.0.0.1,dns:localhost");
-        foreign = certificates.create("foreign", "ip:127.0.0.1,dns:localhost");
-        elsewhere = certificates.create("elsewhere", "dns:elsewhere.example");
+    void makeCertificates(@TempDir Path directory) throws IOException, InterruptedException {
+        cluster = Certificates.selfSigned(directory.resolve("cluster.p12"), "cluster", "ip:127.0.0.1,dns:localhost");
+        foreign = Certificates.selfSigned(directory.resolve("foreign.p12"), "foreign", "ip:127.0.0.1,dns:localhost");
+        elsewhere = Certificates.selfSigned(directory.resolve("elsewhere.p12"), "elsewhere", "dns:elsewhere.example");
         right = Certificates.context(List.of(cluster), cluster, elsewhere);
     }
 
@@ -91,17 +88,17 @@ class LinksTlsTest {
     }
 
     @Test
-    void aMachineWithoutACertificateStaysOutside() throws GeneralSecurityException, IOException {
+    void aMachineWithoutACertificateStaysOutside() throws IOException {
         meetOnlyAfterRotation(Certificates.context(List.of(), cluster), true);
     }
 
     @Test
-    void aMachineWithACertificateOfAnotherAuthorityStaysOutside() throws GeneralSecurityException, IOException {
+    void aMachineWithACertificateOfAnotherAuthorityStaysOutside() throws IOException {
         meetOnlyAfterRotation(Certificates.context(List.of(foreign), cluster), true);
     }
 
     @Test
-    void aLinkTellsWhyItIsNotConnectedUntilItIs() throws GeneralSecurityException, IOException {
+    void aLinkTellsWhyItIsNotConnectedUntilItIs() throws IOException {
         AtomicReference<SSLContext> context = new AtomicReference<>(Certificates.context(List.of(elsewhere), cluster));
         try (TestMachine one = new TestMachine("m1", 1, 1, Optional.of(() -> right));
                 TestMachine two = new TestMachine("m2", 1, 2, Optional.of(context::get))) {
@@ -117,7 +114,7 @@ class LinksTlsTest {
     }
 
     @Test
-    void aCertificateForAnotherHostIsRefused() throws GeneralSecurityException, IOException {
+    void aCertificateForAnotherHostIsRefused() throws IOException {
         meetOnlyAfterRotation(Certificates.context(List.of(elsewhere), cluster), false);
     }
 }

@@ -10,8 +10,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -31,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Certificates;
 import io.kay.fixtures.Slow;
 
 /** The bytes of a TLS connection, without the frames that links make of them. */
@@ -51,12 +50,10 @@ class TlsWireTest {
     private SocketChannel far;
 
     @BeforeAll
-    void makeCertificates(@TempDir Path directory)
-            throws IOException, InterruptedException, GeneralSecurityException {
-        Certificates certificates = new Certificates(directory);
-        KeyStore right = certificates.create("right", "ip:127.0.0.1");
+    void makeCertificates(@TempDir Path directory) throws IOException, InterruptedException {
+        Path right = Certificates.selfSigned(directory.resolve("right.p12"), "right", "ip:127.0.0.1");
         context = Certificates.context(List.of(right), right);
-        stranger = Certificates.context(List.of(certificates.create("stranger", "ip:127.0.0.1")), right);
+        stranger = Certificates.context(List.of(Certificates.selfSigned(directory.resolve("stranger.p12"), "stranger", "ip:127.0.0.1")), right);
     }
 
     @BeforeEach

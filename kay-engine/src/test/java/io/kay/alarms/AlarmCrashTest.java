@@ -22,11 +22,13 @@ import io.kay.alarms.Sleeper.InRows;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Jvm;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A real process ends after the handler of an alarm, with commits, or exits in it, with snapshots alone. */
 @Timeout(120)
 @Slow
+@Promise(page = "docs/time.md", value = "Alarms survive a restart, and none fires again after a kill")
 class AlarmCrashTest {
     @TempDir private Path directory;
     private final List<String> replayed = new CopyOnWriteArrayList<>();
@@ -71,7 +73,10 @@ class AlarmCrashTest {
     private long restartAfter(String end) throws Exception {
         Path output = directory.resolve("output");
         Process child = Jvm.quick("-Xmx256m")
-                .main(Child.class, directory.toString(), end).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+                .main(Child.class, directory.toString(), end)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             assertThat(child.waitFor()).as("%s", Files.readString(output)).isZero();
         } finally {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.simulation.ClockProbe;
@@ -32,6 +33,7 @@ import io.kay.test.ActorTestKit;
 /** Real processes are killed under load, and the next one goes on in the same directory. */
 @Slow
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Promise(page = "docs/commits.md", value = "A kill neither loses nor doubles what commits have acknowledged")
 class KilledWalletsTest {
 
     private static final int KILLS = Effort.count(5, 5);
@@ -78,8 +80,12 @@ class KilledWalletsTest {
 
     /** In every fourth run the disk stalls before the kill. Only through an open gate do clients then go on. */
     private void runAndKill(int run, boolean gateOpen) throws Exception {
-        Process child = Jvm.quick("-ea", "-Xmx256m", "-XX:-UsePerfData", "-Xlog:disable", "-Djava.io.tmpdir=" + directory)
-                .main(WalletProcess.class, directory.resolve("state").toString(), String.valueOf(run), String.valueOf(gateOpen)).redirectError(directory.resolve("errors").toFile()).start();
+        Process child =
+                Jvm.quick("-ea", "-Xmx256m", "-XX:-UsePerfData", "-Xlog:disable", "-Djava.io.tmpdir=" + directory)
+                        .main(WalletProcess.class, directory.resolve("state").toString(), String.valueOf(run),
+                                String.valueOf(gateOpen))
+                        .redirectError(directory.resolve("errors").toFile())
+                        .start();
         try (BufferedReader lines = child.inputReader(StandardCharsets.UTF_8)) {
             readFacts(lines, 100 + random.nextInt(800));
             if (run % 4 == 1) {

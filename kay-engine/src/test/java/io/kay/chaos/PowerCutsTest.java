@@ -26,6 +26,7 @@ import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.SnapshotSettings;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
@@ -34,6 +35,8 @@ import io.kay.simulation.Simulation;
 
 /** A simulated system with commits loses its power and meets a failing disk. */
 @Slow
+@Promise(page = "docs/commits.md",
+        value = "A power cut or a failing disk neither loses nor doubles what commits have acknowledged")
 class PowerCutsTest {
 
     /** Fixed seeds, so that what they cover and find is the same for each commit that changes no behaviour. */

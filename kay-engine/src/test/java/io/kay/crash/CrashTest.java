@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.Effort;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 
 /**
@@ -24,6 +25,7 @@ import io.kay.fixtures.Seeds;
  *
  * <p>A seed repeats the choices of a run, though not its times.
  */
+@Promise(page = "docs/commits.md", value = "A kill loses nothing that commits have acknowledged")
 class CrashTest {
 
     private static final int ROUNDS = Effort.count(2, 3);
@@ -89,7 +91,8 @@ class CrashTest {
 
     private Process start(Path directory, int round, Path errors) throws IOException {
         return Jvm.quick("-Xmx256m")
-                .main(Child.class, directory.toString(), Long.toString(round * NUMBERS_OF_A_ROUND), Long.toString(random.nextLong()))
+                .main(Child.class, directory.toString(), Long.toString(round * NUMBERS_OF_A_ROUND),
+                        Long.toString(random.nextLong()))
                 .redirectError(errors.toFile())
                 .start();
     }

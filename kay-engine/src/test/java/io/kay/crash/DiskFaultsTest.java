@@ -24,6 +24,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
 import io.kay.fixtures.Pod;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Copies;
@@ -36,6 +37,7 @@ import io.kay.internal.storage.file.FaultyDisk;
  * <p>The commit picks the calls that fail. With {@code -Dtest.effort=12}, each does.
  */
 @Slow
+@Promise(page = "docs/commits.md", value = "A failing disk neither loses nor doubles what commits have acknowledged")
 class DiskFaultsTest {
 
     private static final String SYSTEM = "faults";

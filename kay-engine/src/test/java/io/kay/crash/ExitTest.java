@@ -86,7 +86,8 @@ class ExitTest {
     private String leave(Leaver.Place place, int workers, boolean commits) throws Exception {
         Path errors = directory.resolve("errors.txt");
         Process process = Jvm.quick("-Xmx256m")
-                .main(Leaver.class, directory.toString(), place.name(), Integer.toString(workers), Boolean.toString(commits))
+                .main(Leaver.class, directory.toString(), place.name(), Integer.toString(workers),
+                        Boolean.toString(commits))
                 .redirectErrorStream(true)
                 .redirectOutput(errors.toFile())
                 .start();

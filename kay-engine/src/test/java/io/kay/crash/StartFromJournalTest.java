@@ -25,6 +25,7 @@ import io.kay.engine.DirectoryProbe;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.FastDisk;
@@ -38,6 +39,8 @@ import io.kay.internal.storage.file.SnapshotDirectory;
  * replay keeps the order of the run.
  */
 @Slow
+@Promise(page = "docs/upgrading.md",
+        value = "A start replays the journal of an earlier release whole, also if it is killed")
 class StartFromJournalTest {
 
     @TempDir private Path root;

@@ -31,8 +31,11 @@ class InliningDirectivesTest {
     @ParameterizedTest
     @ValueSource(strings = {"collect", "send"})
     void theJitMustInlineTheHandlersOfALaterSystemIntoTheirLoops(String way) throws Exception {
-        Process jvm = Jvm.ordinary("-Xbatch", "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*", "-XX:+UnlockDiagnosticVMOptions", "-XX:+PrintInlining")
-                .main(TwoSystems.class, way).redirectErrorStream(true)
+        Process jvm = Jvm
+                .ordinary("-Xbatch", "-XX:-TieredCompilation", "-XX:CompileCommand=compileonly,*Voter*::*",
+                        "-XX:+UnlockDiagnosticVMOptions", "-XX:+PrintInlining")
+                .main(TwoSystems.class, way)
+                .redirectErrorStream(true)
                 .start();
         List<String> lines = jvm.inputReader().lines().filter(line -> line.contains("Voter::count")).toList();
 

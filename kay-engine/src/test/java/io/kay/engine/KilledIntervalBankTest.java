@@ -23,6 +23,7 @@ import io.kay.engine.IntervalBank.Acknowledged;
 import io.kay.engine.IntervalBank.Statement;
 import io.kay.fixtures.Effort;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -33,6 +34,8 @@ import io.kay.fixtures.Slow;
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Slow
+@Promise(page = "docs/commits.md#answer-without-waiting-for-the-disk",
+        value = "Commits at intervals lose only the last moments")
 class KilledIntervalBankTest {
 
     private static final int KILLS = Integer.getInteger("test.kills", Effort.count(2, 10));
@@ -82,8 +85,12 @@ class KilledIntervalBankTest {
     }
 
     private Run runAndKill(boolean stalls) throws Exception {
-        Process child = Jvm.quick("-ea", "-Xmx256m", "-XX:-UsePerfData", "-Xlog:disable", "-Dtest.interval.millis=" + IntervalBank.INTERVAL.toMillis(), "-Djava.io.tmpdir=" + directory)
-                .main(IntervalBank.class, directory.resolve("state").toString()).redirectError(directory.resolve("errors").toFile()).start();
+        Process child = Jvm
+                .quick("-ea", "-Xmx256m", "-XX:-UsePerfData", "-Xlog:disable",
+                        "-Dtest.interval.millis=" + IntervalBank.INTERVAL.toMillis(), "-Djava.io.tmpdir=" + directory)
+                .main(IntervalBank.class, directory.resolve("state").toString())
+                .redirectError(directory.resolve("errors").toFile())
+                .start();
         List<Acknowledged> orders = new ArrayList<>();
         try (BufferedReader lines = child.inputReader(StandardCharsets.US_ASCII)) {
             long commit = 5 + random.nextInt(4);

@@ -73,7 +73,9 @@ class RuntimesTest {
                 "-XX:CompileCommand=quiet", "-XX:CompileCommand=compileonly," + PROGRAM + "::caller",
                 "-Dorg.slf4j.simpleLogger.log.io.kay.engine.InliningDirectives=debug")
                 .options(options)
-                .main(PROGRAM, state.toString()).redirectErrorStream(true).start();
+                .main(PROGRAM, state.toString())
+                .redirectErrorStream(true)
+                .start();
         String said = jvm.inputReader().readAllAsString();
         assertThat(jvm.waitFor()).as(said).isZero();
         assertThat(said).contains("7 votes, 1 saved");

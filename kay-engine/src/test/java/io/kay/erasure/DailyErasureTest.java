@@ -11,10 +11,13 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.erasure.ErasureTest.Way;
+import io.kay.fixtures.Promise;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 
 /** With commits, erased values leave the files of a quiet system although no interval is set. */
+@Promise(page = "docs/personal-data.md#erase-data",
+        value = "With commits, erased values leave all files although no interval of snapshots is set")
 class DailyErasureTest {
 
     private final Simulation simulation = Simulation.inOrder();

@@ -30,11 +30,13 @@ import io.kay.Timer;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
 /** Each test first finds the marks in the files, and finds none when as many snapshots as are kept have followed. */
 @Slow
+@Promise(page = "docs/personal-data.md#erase-data", value = "Erased values leave all files")
 class ErasureTest {
 
     static final Set<Mark> FIELDS = EnumSet.range(Mark.STRING, Mark.TEXT_MAP);

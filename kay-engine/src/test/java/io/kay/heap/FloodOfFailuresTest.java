@@ -136,8 +136,11 @@ class FloodOfFailuresTest {
     /** Returns the log. */
     private String run(Flood flood) throws Exception {
         Path log = directory.resolve("log.txt");
-        Process child = Jvm.ordinary("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", "-Dorg.slf4j.simpleLogger.log.io.kay.Panic=info")
-                .main(getClass(), directory.resolve("state").toString(), flood.name()).redirectErrorStream(true)
+        Process child = Jvm
+                .ordinary("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError",
+                        "-Dorg.slf4j.simpleLogger.log.io.kay.Panic=info")
+                .main(getClass(), directory.resolve("state").toString(), flood.name())
+                .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {

@@ -31,6 +31,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.Flood;
 import io.kay.fixtures.Pod;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.heap.Flooded.Door;
 import io.kay.heap.Flooded.Drain;
@@ -60,6 +61,8 @@ class OverloadTest {
     }
 
     @Test
+    @Promise(page = "docs/on-call.md#an-overload",
+            value = "An overload costs only its callers, what was accepted is finished, and the memory comes back")
     void anOverloadCostsOnlyItself() throws Exception {
         flood(List.of(Place.values()).subList(0, Place.LARGE_SENDS.ordinal()));
     }

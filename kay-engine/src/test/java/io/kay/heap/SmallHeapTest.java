@@ -146,7 +146,10 @@ class SmallHeapTest {
             throws IOException, InterruptedException {
         Path errors = directory.resolve("errors.txt");
         Process child = Jvm.quick("-Xmx" + heapMegabytes + "m", "-XX:+ExitOnOutOfMemoryError")
-                .main(getClass(), directory.resolve("state").toString(), step.name(), way.name(), end.name(), scope.name()).redirectError(errors.toFile()).start();
+                .main(getClass(), directory.resolve("state").toString(), step.name(), way.name(), end.name(),
+                        scope.name())
+                .redirectError(errors.toFile())
+                .start();
         try (BufferedReader out = child.inputReader()) {
             List<String> lines = new ArrayList<>();
             for (String line = out.readLine(); line != null; line = out.readLine()) {

@@ -15,9 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.kay.Id;
 import io.kay.RefusedException;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.test.ActorTestKit;
 
 /** A record as the reason of a refusal reaches every kind of asker. */
+@Promise(page = "docs/refusals.md", value = "The reason of a refusal reaches each kind of caller")
 class TypedRefusalsTest {
 
     private static @Nullable Record reason(ThrowingCallable call) {

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
@@ -16,6 +17,7 @@ import io.kay.internal.storage.file.FastDisk;
  * Runs seeds of up to three machines each, whose keys must be unique in all of them. A seed always takes the same steps.
  */
 @Slow
+@Promise(page = "docs/keys.md", value = "A key has one instance in a whole cluster")
 class KeyedClusterRunsTest {
 
     private static final Seeds SEEDS = Seeds.of(KeyedClusterRunsTest.class, 100, 100);

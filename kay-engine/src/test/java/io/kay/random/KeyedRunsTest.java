@@ -19,12 +19,14 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.engine.ReplicaCheck;
 import io.kay.fixtures.CrashImage;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 
 /** Compares random runs with a plain map, also over restarts and over a crash. */
 @Slow
+@Promise(page = "docs/keys.md", value = "A key has one instance, also after a restart or a crash")
 class KeyedRunsTest {
 
     private static final Seeds SEEDS = Seeds.of(KeyedRunsTest.class, 200, 200);

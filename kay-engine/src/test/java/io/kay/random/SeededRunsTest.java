@@ -9,9 +9,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 
 /** Runs seeds, a third each with 1, 2 and 4 workers. */
+@Promise(page = "docs/concepts.md", value = "An instance handles one message at a time, in each sender's order")
 class SeededRunsTest {
 
     private static final Seeds SEEDS = Seeds.of(SeededRunsTest.class, 100, 300);

@@ -38,6 +38,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.query.Group;
 import io.kay.query.InvalidQueryException;
@@ -52,6 +53,9 @@ import io.kay.test.ActorTestKitBuilder;
 /** Watched queries in the test kit, where no period passes unless the test says so. */
 @SuppressWarnings("NullAway.Init") // each test starts a kit of its own
 @Slow
+@Promise(page = "docs/queries.md#watch-a-query",
+        value = "A watched query gives only results that differ, runs once for all equal viewers, and does not run"
+                + " while its type is unchanged")
 class LiveQueryTest {
 
     private static final Duration PERIOD = Duration.ofHours(1);

@@ -39,8 +39,10 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.internal.route.WatchedQuestion;
 
+@Promise(page = "docs/out-of-kay.md", value = "Streams follow the state")
 class WatchAnswersTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -31,6 +31,7 @@ import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.Dispatcher;
 import io.kay.internal.storage.file.FastDisk;
@@ -39,6 +40,7 @@ import io.kay.simulation.Simulation;
 
 /** The replay of a stored journal ends where its run did: each desk has the same log, with the same times. */
 @Slow
+@Promise(page = "docs/upgrading.md", value = "A start replays the journal of an earlier release whole")
 class ReplayTest {
 
     private static final int DESKS = Desk.FRAGILE;

@@ -15,6 +15,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.Jvm;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.requests.Sales.Ledger;
 import io.kay.requests.Sales.Order;
@@ -22,6 +23,7 @@ import io.kay.simulation.ClockProbe;
 
 /** Tombstones from before and after the last snapshot outlast a killed process. */
 @Slow
+@Promise(page = "docs/requests.md", value = "A repeated request takes effect once, also after a kill")
 class KilledOrdersTest {
 
     private static final int ORDERS = 40;
@@ -59,7 +61,9 @@ class KilledOrdersTest {
     @Test
     void eachRetryGetsItsAnswerAndPaysNothing() throws Exception {
         Process child = Jvm.quick("-Xmx256m")
-                .main(getClass(), directory.toString()).redirectErrorStream(true).start();
+                .main(getClass(), directory.toString())
+                .redirectErrorStream(true)
+                .start();
         try (BufferedReader lines = child.inputReader()) {
             assertThat(lines.lines().anyMatch("paid"::equals)).isTrue();
         } finally {

@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.simulation.IndexOracle.Tally;
 
 /** Seeded programs whose queries use indexes; see {@link IndexRun}. */
 @Slow
+@Promise(page = "docs/queries.md", value = "Queries are right with indexes too")
 class IndexRunsTest {
 
     @Test

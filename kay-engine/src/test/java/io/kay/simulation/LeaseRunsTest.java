@@ -10,11 +10,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 /** Reads by a lease, amid takeovers, handovers, crashes, freezes, slow statements and clocks that drift and jump. */
 @Slow
+@Promise(page = "docs/postgresql.md#read-from-memory",
+        value = "A former owner answers no read once its successor has answered, also when clocks drift")
 class LeaseRunsTest {
 
     private static final int MOST_SEEDS_FOR_ALL_EVENTS = 20;

@@ -10,11 +10,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 /** The commit round of a pod, amid crashes, failing statements, slow handlers, takeovers, snapshots and moves. */
 @Slow
+@Promise(page = "docs/pods.md#add-stop-and-lose-pods",
+        value = "Takeovers and moves that upload no instances contradict no answer, also amid crashes")
 class RoundRunsTest {
 
     private static final int MOST_SEEDS_FOR_ALL_EVENTS = 20;

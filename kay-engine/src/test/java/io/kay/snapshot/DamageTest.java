@@ -26,6 +26,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Manifest;
@@ -43,6 +44,7 @@ import io.kay.snapshot.Account.PayIfGood;
  * <p>Some places in the manifest, as many in the other files, and 5 lengths of each file. From 10,000 places on, every
  * byte of the manifest is flipped, and 100 lengths are tried.
  */
+@Promise(page = "SECURITY.md#what-kay-trusts", value = "Damage to kay's files is detected")
 class DamageTest {
 
     private static final int OTHERS = Effort.count(60, 300);

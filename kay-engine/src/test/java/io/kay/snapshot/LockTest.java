@@ -182,7 +182,8 @@ class LockTest {
 
     private Process launch(Class<?> main) throws IOException {
         return Jvm.quick()
-                .main(main, directory.toString()).redirectErrorStream(true)
+                .main(main, directory.toString())
+                .redirectErrorStream(true)
                 .start();
     }
 

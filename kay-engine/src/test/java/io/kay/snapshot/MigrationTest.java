@@ -23,6 +23,7 @@ import io.kay.SnapshotException;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.snapshot.Versions.Build;
 import io.kay.snapshot.Versions.BuildNew;
@@ -38,6 +39,7 @@ import io.kay.snapshot.Versions.Wreck;
 
 /** A snapshot is restored by another version of the program that took it. */
 @Slow
+@Promise(page = "docs/changing-actors.md", value = "Changed actors keep their state, or the start is refused")
 class MigrationTest {
 
     private static final int CARS = 500;

@@ -15,10 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.snapshot.Account.Open;
 
 /** State is nobody else's business. */
+@Promise(page = "SECURITY.md#what-kay-trusts", value = "Only their owner can read kay's files")
 class PermissionsTest {
 
     private static final Set<PosixFilePermission> OWNER = EnumSet.of(PosixFilePermission.OWNER_READ,

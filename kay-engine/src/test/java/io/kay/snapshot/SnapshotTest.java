@@ -30,6 +30,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.CutProbe;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.snapshot.Account.Close;
@@ -46,6 +47,7 @@ import io.kay.snapshot.Account.Teller;
 import io.kay.snapshot.Account.Wait;
 
 @Slow
+@Promise(page = "docs/snapshots.md", value = "A restart goes on from the last snapshot")
 class SnapshotTest {
 
     @TempDir private Path directory;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.kay.ActorSystem;
 import io.kay.Id;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.stored.Keyed.Day;
@@ -32,6 +33,7 @@ import io.kay.stored.Notebook.Content;
 
 /** What a released commit stored before {@code kill -9} opens whole, and the system goes on from it. */
 @Slow
+@Promise(page = "docs/upgrading.md", value = "What a release has stored opens whole, and the system goes on from it")
 class StoredDirectoriesTest {
 
     /** More than have died, so that their slots are used again. */

@@ -25,6 +25,7 @@ import io.kay.Message;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.SnapshotDirectory;
 import io.kay.internal.storage.start.StartNote;
@@ -36,6 +37,8 @@ import io.kay.test.ActorTestKit;
 /** Handlers that never return, or that end the process. */
 @Timeout(300)
 @Slow
+@Promise(page = "docs/troubleshooting.md#a-handler-is-slow-or-never-returns",
+        value = "A call that outlasts kay.failures.stuck halts the process, and the next start parks its message")
 class StuckTest {
 
     private static final Path STORED = Path.of("src", "test", "resources", "stored", "notes", "format-1");
@@ -65,7 +68,10 @@ class StuckTest {
         Path output = logs.resolve("output.txt");
         Process process = Jvm.quick(options)
                 .options("-Xmx256m")
-                .main(Report.class, directory.toString(), fault.name(), Integer.toString(stuckSeconds)).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+                .main(Report.class, directory.toString(), fault.name(), Integer.toString(stuckSeconds))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         var _ = process.waitFor(60, TimeUnit.SECONDS);
         assertThat(process.destroyForcibly().waitFor()).as(Files.readString(output)).isEqualTo(status);
         return Files.readString(output);

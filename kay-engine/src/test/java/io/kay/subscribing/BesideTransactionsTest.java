@@ -22,6 +22,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.subscription.SubscriptionLostException.Reason;
@@ -31,6 +32,7 @@ import io.kay.transaction.Unique;
 
 /** A client subscribes while a transaction is open, and reads the state without its change. So it must hear of that. */
 @Slow
+@Promise(page = "docs/out-of-kay.md#subscriptions", value = "A subscriber has no silent gap beside an open transaction")
 class BesideTransactionsTest {
 
     public record Status(String status) {}

@@ -36,6 +36,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.Flood;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.guard.Heap;
 import io.kay.simulation.CrashingDomains;
@@ -46,6 +47,8 @@ import io.kay.subscription.Subscriptions;
 
 /** Offers subscribers ten times their budget, which is more than the heap of the process that runs this. */
 @Slow
+@Promise(page = "docs/reference/limits.md#where-work-waits",
+        value = "A flood ends only those subscribers who do not read")
 class SubscriberFloodTest {
 
     private static final long OFFERED = 10 * (Heap.MAX_BYTES / 8);

@@ -15,11 +15,13 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.ExpireWhenIdle;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.subscription.Subscriptions;
 import io.kay.test.ActorTestKit;
 
 /** A watched instance is not idle. Its idle time begins when the last watcher has gone, from whichever machine. */
+@Promise(page = "docs/time.md#end-idle-instances", value = "A subscriber keeps its instance from expiring")
 class WatchedInstancesTest {
 
     private static final int SQUARES = 6;

@@ -15,9 +15,11 @@ import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 @Slow
+@Promise(page = "docs/traits.md", value = "A trait reaches the instances of all types that have it")
 class TraitTest {
 
     /** What a performance adds to those that have the one trait, to those of the other, and to the harp. */

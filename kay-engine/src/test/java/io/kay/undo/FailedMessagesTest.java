@@ -25,6 +25,7 @@ import io.kay.ResumeAction;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.parking.ParkedMessage;
 import io.kay.query.Query;
@@ -32,6 +33,7 @@ import io.kay.test.ActorTestKit;
 
 /** What becomes of each kind of message whose handler fails, in virtual time. */
 @Slow
+@Promise(page = "docs/failures.md#parked-messages", value = "A failed message is parked, and later ones go on")
 class FailedMessagesTest {
 
     private static final KeyAddress<Doer.Account> ACCOUNT = new KeyAddress<>(Doer.Account.class, "a");

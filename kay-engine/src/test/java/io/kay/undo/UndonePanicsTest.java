@@ -33,12 +33,14 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.FastDisk;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** Under the policy panic, the changes of a call and its effects stay together, whatever resolves its panic. */
+@Promise(page = "docs/failures.md", value = "A call that panics has sent nothing")
 class UndonePanicsTest {
 
     private static final int STEP = 1;

@@ -24,6 +24,7 @@ import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.upgrade.Wallets.Annotated;
 import io.kay.upgrade.Wallets.Backfilled;
@@ -37,6 +38,8 @@ import io.kay.upgrade.Wallets.Renamed;
 import io.kay.upgrade.Wallets.Till;
 
 /** A start drops only the values that a setting names, and counts them. */
+@Promise(page = "docs/changing-actors.md",
+        value = "A start that would drop stored values is refused, unless a setting names them")
 class DroppedValuesTest {
 
     private static final Till.Sell SELL = new Till.Sell(1, List.of(new Till.Item(1), new Till.Item(2)),

@@ -23,6 +23,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.city.RunningCity;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 
@@ -30,6 +31,7 @@ import io.kay.inspect.Inspector;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(OutputCaptureExtension.class)
 @Slow
+@Promise(page = "docs/controllers.md", value = "Controllers answer bad input with its status")
 class ClientInputTests {
 
     private static final String MARKER = "s3cret";

@@ -39,7 +39,9 @@ class HugeBodyTests {
     void aHugeBodyIsRefusedUnlessTheApplicationStreamsIt() throws Exception {
         Process server = Jvm.quick("-Xmx256m", "-XX:+ExitOnOutOfMemoryError")
                 .archived()
-                .main(HugeBodyTests.class).redirectErrorStream(true).start();
+                .main(HugeBodyTests.class)
+                .redirectErrorStream(true)
+                .start();
         try {
             String ready = server.inputReader().lines().filter(it -> it.startsWith("port ")).findFirst().orElseThrow();
             int port = Integer.parseInt(ready.substring("port ".length()));

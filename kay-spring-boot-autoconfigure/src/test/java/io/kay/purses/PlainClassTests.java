@@ -39,11 +39,13 @@ import io.kay.annotation.Receive;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Promise;
 import io.kay.jars.Jar;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
 /** What Spring adds to plain classes. */
+@Promise(page = "docs/plain-classes.md", value = "A plain class needs no property but kay.storage")
 class PlainClassTests {
 
     @ActorType

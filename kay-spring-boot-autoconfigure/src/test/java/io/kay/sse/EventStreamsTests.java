@@ -16,10 +16,12 @@ import reactor.test.StepVerifier;
 import reactor.test.publisher.TestPublisher;
 
 import io.kay.NoSuchInstanceException;
+import io.kay.fixtures.Promise;
 import io.kay.reactive.StreamListener;
 import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.SubscriptionLostException.Reason;
 
+@Promise(page = "docs/out-of-kay.md", value = "No stream holds up a shutdown")
 class EventStreamsTests {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -38,11 +38,13 @@ import io.kay.city.Enter;
 import io.kay.city.Explode;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** What clients of an application get that does nothing about kay's exceptions. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Slow
+@Promise(page = "docs/controllers.md", value = "Controllers answer kay's exceptions with their statuses")
 class ProblemDetailsTests {
 
     private RunningCity city;

@@ -15,12 +15,14 @@ import io.kay.ActorSystem;
 import io.kay.KeyAddress;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayTracingAutoConfiguration;
 import io.kay.traced.Relay;
 
 @Slow
+@Promise(page = "docs/authorization.md", value = "A handler never has its caller's user")
 class CallerTests {
 
     private static final InheritableThreadLocal<String> inherited = new InheritableThreadLocal<>();

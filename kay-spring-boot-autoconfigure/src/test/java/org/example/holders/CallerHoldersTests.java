@@ -26,11 +26,13 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import io.kay.ActorSystem;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 
 /** A bean that the compiler cannot follow fails where it reads what only the caller's thread has. */
 @Slow
+@Promise(page = "docs/authorization.md", value = "A handler's bean cannot read its caller's user")
 class CallerHoldersTests {
 
     @ActorType

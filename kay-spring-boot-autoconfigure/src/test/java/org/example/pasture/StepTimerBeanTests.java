@@ -20,6 +20,7 @@ import io.kay.ActorSystem;
 import io.kay.Actors;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.sim.StepTimer;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
@@ -27,6 +28,7 @@ import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 /** A timer of steps as a bean, which exists before kay has started and until it has stopped. */
 @Slow
 @Timeout(300)
+@Promise(page = "docs/steps.md", value = "A stop lets the tick of a timer of steps end, also if the timer is a bean")
 class StepTimerBeanTests {
 
     @ActorType

@@ -27,6 +27,7 @@ import io.kay.Actors;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.observation.ObservedActorSystem;
 import io.kay.plain.Calls;
@@ -40,6 +41,8 @@ import io.kay.subscription.SubscriptionLostException;
 /** Subscriptions through the beans of an application, with their properties and meters. */
 @Slow
 @Timeout(300)
+@Promise(page = "docs/testing.md#subscribe",
+        value = "A wrapper of the system is not bypassed by a subscription or a step")
 class SubscriptionBeansTests {
 
     public record Count(int value) {}

@@ -34,12 +34,14 @@ import org.springframework.web.context.request.ServletWebRequest;
 import org.springframework.web.context.request.WebRequest;
 import org.springframework.web.context.request.WebRequestInterceptor;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** JPA's changes within kay's transaction are written by a transaction of their own, or refused. */
 @Slow
 @ParameterizedClass(name = "{0}, open in view: {1}")
 @CsvSource({"ANNOTATION, false", "ANNOTATION, true", "LAMBDA, false", "LAMBDA, true"})
+@Promise(page = "docs/transactions.md", value = "A transaction of kay writes no SQL that a rollback would leave")
 class EntityTests {
 
     private static final String CHANGED = "The JPA entity org.example.teller.Invoice was changed in ";

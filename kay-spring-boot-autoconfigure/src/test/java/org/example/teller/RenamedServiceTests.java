@@ -34,6 +34,7 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.transaction.Receipt;
 import io.kay.internal.turn.request.RequestHash;
@@ -42,6 +43,8 @@ import io.kay.test.ActorTestKit;
 
 /** Each version of a service is the only one in its application, and all applications use one system. */
 @Slow
+@Promise(page = "docs/reference/transactions.md#rename-a-method-with-a-request-id",
+        value = "A renamed method keeps its request ids, or the start is refused")
 class RenamedServiceTests {
 
     private final ActorTestKit kay = ActorTestKit.of(Account.class)

@@ -24,10 +24,13 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ReflectionUtils;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** After a conflict, a transactional method runs again only if nobody can tell, or if it allows that. */
 @Slow
+@Promise(page = "docs/reference/transactions.md#which-methods-run-again",
+        value = "A transactional method runs again only if that repeats no effect")
 class RepeatedMethodTests {
 
     private final Bank bank = Bank.with(Bank.Sql.JDBC);

@@ -37,6 +37,7 @@ import reactor.core.publisher.Mono;
 
 import io.kay.ActorSystem;
 import io.kay.annotation.RequestId;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.transaction.KayTransactionAutoConfiguration;
@@ -44,6 +45,8 @@ import io.kay.transaction.Transactions;
 
 /** What cannot work is refused, and an application without kay's annotation stays as it is. */
 @Slow
+@Promise(page = "docs/transactions.md",
+        value = "Transactions of kay never displace Spring Boot's manager, and what cannot work is refused")
 class TransactionalSetUpsTests {
 
     private final ApplicationContextRunner runner =

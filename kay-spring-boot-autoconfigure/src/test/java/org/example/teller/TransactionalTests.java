@@ -50,6 +50,7 @@ import io.kay.Actors;
 import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.RequestConflictException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.engine.SystemTransactions;
 import io.kay.transaction.Transactions;
@@ -58,6 +59,8 @@ import io.kay.transaction.Transactions;
 @Slow
 @ParameterizedClass(name = "{0}")
 @EnumSource(Bank.Sql.class)
+@Promise(page = "docs/transactions.md",
+        value = "Transactional methods and lambdas of kay work as in Spring or are refused")
 class TransactionalTests {
 
     private final Bank bank;

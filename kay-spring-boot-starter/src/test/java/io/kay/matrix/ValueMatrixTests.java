@@ -46,6 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.kay.ActorSystem;
 import io.kay.RefusedException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.imports.Imports;
 import io.kay.internal.row.form.Form;
@@ -68,6 +69,7 @@ import io.kay.text.QueryText;
  */
 @Slow
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Promise(page = "docs/reference/state.md", value = "Each type works in each place, present and absent")
 class ValueMatrixTests {
 
     private static final List<TypeRow> ROWS = TypeRow.all()

@@ -33,6 +33,7 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.readme.StreamingApplication.Web;
 
@@ -115,6 +116,8 @@ class ChatBehindNginxTest {
     }
 
     @Test
+    @Promise(page = "docs/out-of-kay.md#when-a-connection-ends",
+            value = "Streams pass nginx, also beside clients that do not read, and a death is final")
     void itWorksBesideClientsThatDoNotReadAndAClosedRoomStaysClosed() throws Exception {
         chat("mvc", Web.MVC);
     }

@@ -46,12 +46,14 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.KeyAddress;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.plain.Calls;
 
 /** The application to which the guide to modelling links. Each test has its own sections and customers. */
 @Slow
+@Promise(page = "docs/modelling.md", value = "The application to which the guide links works as printed")
 class ModellingGuideTest {
 
     private static final Path SOURCES = Path.of("src/test/resources/box-office");

@@ -54,7 +54,9 @@ final class Programs {
     /** Runs {@code java} in a folder until it ends by itself. */
     static Ended run(Path folder, String... arguments) throws IOException, InterruptedException {
         Path output = Files.createTempFile(folder, "output", ".txt");
-        Process process = Jvm.quick().command(arguments).directory(folder.toFile())
+        Process process = Jvm.quick()
+                .command(arguments)
+                .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

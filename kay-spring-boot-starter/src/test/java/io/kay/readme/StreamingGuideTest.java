@@ -22,11 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.readme.StreamingApplication.Web;
 
 /** The chat and the agent of the guide, over HTTP. Spring MVC is the harder case, as it sees no client leave. */
 @Slow
+@Promise(page = "docs/out-of-kay.md",
+        value = "The chat and the agent work as printed: clients resume, and a closed one leaves the list")
 class StreamingGuideTest {
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -22,10 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The alert rules and the dashboard. */
 @Slow
+@Promise(page = "docs/watching.md#set-up-alerts",
+        value = "Each alert fires on its trouble, and the dashboard's meters exist")
 class MonitoringFilesTest {
 
     private static final Path FILES = Path.of("../monitoring");

@@ -12,6 +12,9 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
+import io.kay.fixtures.Promise;
+
+@Promise(page = "SECURITY.md", value = "The page on security names each endpoint and its default access")
 class SecurityPageTest {
 
     @Test

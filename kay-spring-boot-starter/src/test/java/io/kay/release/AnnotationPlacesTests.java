@@ -24,12 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.ClassUtils;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.release.AnnotationCell.Mark;
 import io.kay.release.AnnotationCell.Place;
 
 /** No annotation of kay is ignored in silence, wherever Java allows it. {@code table.txt} says what happens instead. */
 @Slow
+@Promise(page = "docs/reference/api.md", value = "No annotation of kay is ignored in silence")
 class AnnotationPlacesTests {
 
     private static final Path FOLDER = Path.of("src/test/resources/annotations");

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /**
@@ -35,6 +36,7 @@ import io.kay.fixtures.Slow;
  * lies behind it. {@code optional-dependencies.yml} has the libraries, and the guards that bytecode does not show.
  */
 @Slow
+@Promise(page = "docs/set-ups.md", value = "No class needs an optional library that its set-up does not name")
 class OptionalDependenciesTest {
 
     private final Map<String, Map<String, List<String>>> rules =

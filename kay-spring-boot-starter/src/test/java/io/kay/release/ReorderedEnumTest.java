@@ -15,10 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.dispatch.StaleDefinitionException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Gradle compiles nothing but the enum after such a change in a library. */
 @Slow
+@Promise(page = "docs/troubleshooting.md#at-the-start",
+        value = "Code that was generated before a library reordered its enum is refused")
 class ReorderedEnumTest {
 
     @TempDir private Path folder;

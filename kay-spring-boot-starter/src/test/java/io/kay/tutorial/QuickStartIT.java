@@ -9,11 +9,13 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Follows the README's quick start from an empty folder. */
 @Slow
 @EnabledOnOs(OS.LINUX)
+@Promise(page = "README.md#quick-start", value = "The service of the README works as printed")
 class QuickStartIT {
 
     @Test

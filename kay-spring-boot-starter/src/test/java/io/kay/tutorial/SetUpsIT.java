@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.release.Release;
@@ -32,6 +33,7 @@ import io.kay.spring.boot.release.Release;
  */
 @Slow
 @EnabledOnOs(OS.LINUX)
+@Promise(page = "docs/set-ups.md", value = "Each set-up needs only the dependencies that its guide names")
 class SetUpsIT {
 
     private static final Path SOURCES = Path.of("src/test/resources/set-ups");

@@ -16,11 +16,13 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Follows the tutorial and other guides from an empty folder. */
 @Slow
 @EnabledOnOs(OS.LINUX)
+@Promise(page = "docs/tutorial.md", value = "The tutorial works as printed")
 class TutorialIT {
 
     private final String tutorial = Files.readString(Path.of("../docs/tutorial.md"));
@@ -48,6 +50,7 @@ class TutorialIT {
     }
 
     @Test
+    @Promise(page = "README.md#with-gradle", value = "Gradle builds the service of the README")
     void theServiceOfTheReadmeIsBuiltByGradleToo() throws Exception {
         reader.follow(quickStart, step -> step instanceof Step.Save save && !save.file().equals("pom.xml"));
         reader.save("build.gradle", Reader.block(Reader.section("README.md", "With Gradle"), "groovy"));

@@ -46,6 +46,7 @@ import reactor.core.publisher.Flux;
 
 import io.kay.ActorSystem;
 import io.kay.Actors;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** What clients see of streams, on each kind of server. */
@@ -53,6 +54,8 @@ import io.kay.fixtures.Slow;
 @ParameterizedClass
 @EnumSource(StreamsOverHttpTests.Server.class)
 @Timeout(120) // else it would wait for an event that never comes
+@Promise(page = "docs/out-of-kay.md#when-a-connection-ends",
+        value = "A client that does not read holds up no other, texts arrive as they are, and a death is final")
 class StreamsOverHttpTests {
 
     private static final List<String> TEXTS =

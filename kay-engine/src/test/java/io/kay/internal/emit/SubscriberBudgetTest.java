@@ -7,9 +7,12 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Promise;
 import io.kay.internal.emit.SubscriberBudget.Backlog;
 
 /** Whom the budget ends. */
+@Promise(page = "docs/reference/limits.md#where-work-waits",
+        value = "Subscribers share one budget, and a flood does not end those who hold little of it")
 class SubscriberBudgetTest {
 
     private final List<Backlog> waiting = new ArrayList<>();

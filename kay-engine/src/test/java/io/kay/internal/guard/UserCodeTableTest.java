@@ -482,7 +482,10 @@ class UserCodeTableTest {
         Seeds.assumePicked(Effort.stride(5, 5), name);
         Path output = folder.resolve("output.txt");
         Process process = Jvm.quick("-Xmx128m")
-                .main(Leaver.class, name).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+                .main(Leaver.class, name)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("ended by itself").isTrue();
             assertThat(process.exitValue()).as(Files.readString(output)).isZero();

@@ -222,7 +222,9 @@ class LargeStateTest {
     @Test
     void aSmallHeapIsEnoughToLookAtALargeInstanceAndToKeepItsPanic() throws Exception {
         Process process = Jvm.ordinary("--enable-native-access=ALL-UNNAMED", "-Xmx64m")
-                .main(SmallHeap.class).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+                .main(SmallHeap.class)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.UTF_8);
 
         assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();

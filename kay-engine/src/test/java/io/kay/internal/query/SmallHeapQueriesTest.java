@@ -92,7 +92,10 @@ class SmallHeapQueriesTest {
         // Some scenarios choose their collector.
         Process process = Jvm.ordinary("-Xmx128m", "-XX:MaxDirectMemorySize=1g", "-XX:TieredStopAtLevel=1")
                 .options(options)
-                .main(SmallHeapQueriesTest.class, scenario).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+                .main(SmallHeapQueriesTest.class, scenario)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             assertThat(process.waitFor(TIMEOUT)).as("it has ended").isTrue();
             return Files.readAllLines(output);

@@ -19,6 +19,7 @@ import io.kay.Timer;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.route.GuestType;
 import io.kay.internal.storage.file.Copies;
@@ -32,6 +33,7 @@ import io.kay.timer.Clockwork.Scrap;
 import io.kay.timer.Clockwork.Wind;
 
 /** Timers in memory, snapshots and stored journals, in virtual time. */
+@Promise(page = "docs/time.md", value = "Timers survive a restart")
 class StoredTimersTest {
 
     @TempDir private Path directory;

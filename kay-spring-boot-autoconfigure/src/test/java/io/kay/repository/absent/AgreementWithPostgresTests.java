@@ -37,6 +37,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.index.Index;
@@ -56,6 +57,7 @@ import io.kay.text.QueryText;
 /** The same random rows lie in PostgreSQL, in a type without indexes and in one with, and all get the same queries. */
 @Testcontainers(disabledWithoutDocker = true)
 @Slow
+@Promise(page = "docs/queries.md#null", value = "Queries treat null as PostgreSQL does")
 class AgreementWithPostgresTests {
 
     @Container private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

@@ -17,6 +17,7 @@ import org.springframework.data.repository.NoRepositoryBean;
 
 import io.kay.Id;
 import io.kay.annotation.ActorType;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.query.FieldPath;
@@ -33,6 +34,7 @@ import io.kay.test.ActorTestKit;
 
 /** Scrolls by each field that can order. Each position travels as a token, to a machine that is chosen at random. */
 @Slow
+@Promise(page = "docs/queries.md#scroll-by-position", value = "Scrolling skips no instance")
 class RandomWindowsTests {
 
     @NoRepositoryBean

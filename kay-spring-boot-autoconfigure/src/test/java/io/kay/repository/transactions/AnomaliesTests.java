@@ -17,6 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 import io.kay.NoSuchInstanceException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.repository.transactions.Library.Book;
 import io.kay.repository.transactions.Library.Member;
@@ -24,6 +25,7 @@ import io.kay.repository.transactions.Library.Stock;
 
 /** Provokes each cell of the manual's table of anomalies. */
 @Slow
+@Promise(page = "docs/reference/isolation.md", value = "Calls and queries have only the stated anomalies")
 class AnomaliesTests {
 
     private static final int ABSENT = -1;

@@ -32,6 +32,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.index.Index;
 import io.kay.query.Condition;
@@ -55,6 +56,8 @@ import io.kay.transaction.Transactions;
 /** What a query finds, waits for and warns of within a transaction. */
 @Slow
 @ExtendWith(OutputCaptureExtension.class)
+@Promise(page = "docs/reference/isolation.md",
+        value = "A query in a transaction sees the changes of that transaction, fails or warns")
 class JoinedQueriesTests {
 
     private static final Duration STALE = Duration.ofSeconds(5);

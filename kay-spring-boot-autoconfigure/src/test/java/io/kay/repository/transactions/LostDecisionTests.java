@@ -21,6 +21,7 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Query;
@@ -29,6 +30,7 @@ import io.kay.simulation.Simulation;
 import io.kay.transaction.Transactions;
 
 /** Queries while a participant lacks the decision of a transaction. */
+@Promise(page = "docs/reference/isolation.md", value = "A query that could miss an answered transaction waits or fails")
 class LostDecisionTests {
 
     private final Simulation simulation = Simulation.inOrder();

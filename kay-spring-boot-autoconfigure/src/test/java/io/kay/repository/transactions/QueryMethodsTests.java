@@ -33,6 +33,7 @@ import reactor.core.publisher.Mono;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.query.Condition;
@@ -50,6 +51,7 @@ import io.kay.test.ActorTestKit;
 /** Each public method of queries and repositories takes part in the open transaction, or says that it does not. */
 @Slow
 @ExtendWith(OutputCaptureExtension.class)
+@Promise(page = "docs/reference/isolation.md", value = "Each method of a query joins its transaction, fails or warns")
 class QueryMethodsTests {
 
     private enum Effect { JOINS, WARNS, NONE }

@@ -29,6 +29,7 @@ import io.kay.bookings.NotHeld;
 import io.kay.bookings.PartlyConfirmed;
 import io.kay.bookings.UnknownBooking;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 
@@ -36,6 +37,8 @@ import io.kay.test.ActorTestKit;
 @ParameterizedClass
 @CsvSource({"PANIC, 1", "UNDO, 3"})
 @Slow
+@Promise(page = "docs/bookings.md",
+        value = "An instance does not expire with an open hold, and a stuck booking can be given up")
 class BookingTests {
 
     private static final Duration TEN_MINUTES = Duration.ofMinutes(10);

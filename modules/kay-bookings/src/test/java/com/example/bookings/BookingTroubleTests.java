@@ -29,12 +29,15 @@ import io.kay.bookings.Hold;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.simulation.MachineClock;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** Instances that do not answer, limits, and bad input. */
+@Promise(page = "docs/bookings.md",
+        value = "An instance cannot die with an open hold, and a clock that jumps ahead books nothing twice")
 class BookingTroubleTests {
 
     private static final List<Hold> SEAT = List.of(seat("A", 1, "ada"));

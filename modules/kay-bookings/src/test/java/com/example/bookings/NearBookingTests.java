@@ -16,10 +16,12 @@ import io.kay.Id;
 import io.kay.bookings.Booking;
 import io.kay.bookings.Bookings;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.Simulation;
 
+@Promise(page = "docs/placement.md", value = "A booking with the shard key of its instances shares their domain")
 class NearBookingTests {
 
     @Test

@@ -35,6 +35,7 @@ import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -87,6 +88,8 @@ class BoxOfficePodsTests {
     }
 
     @Test
+    @Promise(page = "docs/bookings.md",
+            value = "Bookings stay whole, and claimed values keep one owner, across a takeover")
     void theOtherPodsFinishTheBookingsOfAKilledOne() throws Exception {
         openThreePods();
 

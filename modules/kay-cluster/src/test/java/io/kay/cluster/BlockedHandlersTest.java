@@ -178,7 +178,10 @@ class BlockedHandlersTest {
     void aHandlerThatExitsIsRolledBackAndThePodStops() throws IOException, InterruptedException {
         Path output = directory.resolve("output");
         Process process = Jvm.quick()
-                .main(Exiting.class, directory.toString()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+                .main(Exiting.class, directory.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
         } finally {

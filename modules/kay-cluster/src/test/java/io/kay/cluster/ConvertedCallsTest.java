@@ -32,6 +32,7 @@ import io.kay.Id;
 import io.kay.InspectionException;
 import io.kay.UnknownMessageException;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.query.Condition;
 import io.kay.query.Group;
@@ -43,6 +44,7 @@ import io.kay.transaction.Transactions;
 
 /** Two pods run the two versions in {@code Club.java.txt}. Each call goes through one's front to the other's domain. */
 @Slow
+@Promise(page = "docs/releases.md#roll-out", value = "Two versions neither lose nor invent a value")
 class ConvertedCallsTest {
 
     private static final int MEMBERS = 16;

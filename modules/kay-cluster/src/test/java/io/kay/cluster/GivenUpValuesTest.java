@@ -16,11 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.cluster.KilledVoterTest.Keeper;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 
 /** The domain of {@code b} is given up. It has owners of unique values, and claims of the owners in other domains. */
 @Slow
+@Promise(page = "docs/cluster.md",
+        value = "With voters, the unique values of the survivors stay taken when a domain is given up")
 class GivenUpValuesTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 24).boxed().toList();

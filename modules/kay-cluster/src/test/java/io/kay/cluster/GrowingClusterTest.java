@@ -24,6 +24,7 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
@@ -32,6 +33,8 @@ import io.kay.subscription.Subscriptions;
 
 /** Shard keys, subscriptions and steps, while the machine {@code b} joins and leaves the voter {@code a}. */
 @Slow
+@Promise(page = "docs/cluster.md",
+        value = "With voters, subscriptions, steps and shard keys hold while machines join and leave")
 class GrowingClusterTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 12).boxed().toList();

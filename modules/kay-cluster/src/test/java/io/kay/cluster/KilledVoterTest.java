@@ -24,6 +24,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.link.LinkView;
 import io.kay.plain.Calls;
@@ -34,6 +35,8 @@ import io.kay.transaction.Unique;
 
 /** Three voters with commits. The voter {@code c} is a process of its own, which is killed and comes back. */
 @Slow
+@Promise(page = "docs/cluster.md",
+        value = "With voters, transactions, unique values and subscriptions hold while a machine is killed")
 class KilledVoterTest {
 
     private static final List<Integer> KEYS = IntStream.range(0, 12).boxed().toList();

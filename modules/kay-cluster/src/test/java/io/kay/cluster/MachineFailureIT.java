@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.cluster.Account.Statement;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Machines that leave, crash or freeze while their accounts pay each other. */
@@ -62,6 +63,7 @@ class MachineFailureIT {
     }
 
     @Test
+    @Promise(page = "docs/cluster.md", value = "A cluster with voters outlives a killed voter")
     void killedMachinesLoseOnlyWhatCameAfterTheirSnapshots() throws IOException, InterruptedException {
         try (Bank bank = new Bank(directory)) {
             bank.awaitPayments("a");

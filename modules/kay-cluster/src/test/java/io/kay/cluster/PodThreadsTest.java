@@ -28,7 +28,8 @@ class PodThreadsTest {
     void theDomainsOfAPodDivideItsCores(@TempDir Path directory) throws IOException, InterruptedException {
         Path output = directory.resolve("output");
         Process process = Jvm.quick("-XX:ActiveProcessorCount=64", "-Xmx512m")
-                .main(Counting.class, directory.toString(), Integer.toString(FreePorts.two()), Integer.toString(FreePorts.two()))
+                .main(Counting.class, directory.toString(), Integer.toString(FreePorts.two()),
+                        Integer.toString(FreePorts.two()))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

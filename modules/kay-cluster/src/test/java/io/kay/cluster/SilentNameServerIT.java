@@ -43,9 +43,13 @@ class SilentNameServerIT {
         Files.writeString(services.resolve(InetAddressResolverProvider.class.getName()),
                 MockNameServer.class.getName());
         Path log = directory.resolve("log");
-        Process process = Jvm.quick("-Xmx128m", "--sun-misc-unsafe-memory-access=deny", "-Dorg.slf4j.simpleLogger.log.org.jgroups=warn")
+        Process process = Jvm
+                .quick("-Xmx128m", "--sun-misc-unsafe-memory-access=deny",
+                        "-Dorg.slf4j.simpleLogger.log.org.jgroups=warn")
                 .classPath(directory + File.pathSeparator + System.getProperty("java.class.path"))
-                .main(SilentNameServerMain.class, directory.toString(), keys.toString(), Integer.toString(FreePorts.two()), discovery).redirectErrorStream(true)
+                .main(SilentNameServerMain.class, directory.toString(), keys.toString(),
+                        Integer.toString(FreePorts.two()), discovery)
+                .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         try {

@@ -23,6 +23,7 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.link.guest.Guest;
 import io.kay.subscription.PageWatcher;
@@ -32,6 +33,8 @@ import io.kay.subscription.Subscriptions;
 
 /** Subscribers and pages at the fronts of pods with real sockets, while domains move and pods die. */
 @Slow
+@Promise(page = "docs/out-of-kay.md#subscriptions",
+        value = "A subscriber gets an error when its domain moves, and a dead pod leaves no ghosts in presence")
 class SubscriptionsOnPodsTest {
 
     private static final int DOMAINS = 2;

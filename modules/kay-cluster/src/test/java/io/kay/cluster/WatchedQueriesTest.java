@@ -22,12 +22,15 @@ import io.kay.cluster.Clerk.Hire;
 import io.kay.cluster.Clerk.Note;
 import io.kay.cluster.Clerk.Notes;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.query.WatchedQuery;
 import io.kay.query.Query;
 
 /** The looks of {@code watchQuery} on pods, with a store that tells a former owner nothing until it writes. */
 @Slow
+@Promise(page = "docs/queries.md#watch-a-query",
+        value = "A watched query sees a change on any pod, and does not run while its type is unchanged")
 class WatchedQueriesTest {
 
     private Pods pods;

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.Flood;
 import io.kay.fixtures.OneAtATime;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /**
@@ -33,6 +34,8 @@ class QueueOverloadTests {
     }
 
     @Test
+    @Promise(page = "docs/on-call.md#an-overload",
+            value = "An overload of tasks, events or timers costs only its callers, and the memory comes back")
     void alarmsArchiveAFullMemoryQuestionsAreRefusedAndTimersWait() throws Exception {
         survives("full/task flood/QUESTIONS/task flood/TIMERS/event timers");
     }

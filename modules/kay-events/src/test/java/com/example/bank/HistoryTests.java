@@ -65,6 +65,7 @@ import io.kay.annotation.Spawn;
 import io.kay.events.history.Change;
 import io.kay.events.history.History;
 import io.kay.events.history.KeepHistory;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.inspect.Inspector;
 import io.kay.query.Query;
@@ -177,6 +178,7 @@ class HistoryTests {
     }
 
     @Test
+    @Promise(page = "docs/history.md", value = "The history has each change once")
     void eachChangeIsRecordedOnceAndNothingElse() {
         Account ann = accounts.of("ann");
         ann.transfer("rent", "bob", 300);
@@ -383,6 +385,7 @@ class HistoryTests {
     }
 
     @Test
+    @Promise(page = "docs/tables.md", value = "A read-only start runs nothing")
     void aReadOnlyStartShowsAllAndRunsNothing(@TempDir Path folder) {
         String own = "--kay.snapshot.directory=" + folder;
         try (ConfigurableApplicationContext first =

@@ -11,12 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 @Slow
 class TrainingRunTests {
 
     @Test
+    @Promise(page = "docs/reference/spring.md#start-and-stop", value = "The JDK's training run needs no database")
     void oneProcessNeedsNoDatabase(@TempDir Path folder) throws IOException {
         train(false, folder);
     }

@@ -49,10 +49,12 @@ import io.kay.KeyAddress;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.events.TransactionalSender;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** An application with many ways to act by itself starts twice: as usual, and then on a copy. */
 @Slow
+@Promise(page = "docs/tables.md", value = "A copy consumes nothing and takes no traffic")
 class QuietCopyTests {
 
     private static final List<String> DEEDS = new CopyOnWriteArrayList<>();

@@ -21,11 +21,13 @@ import io.kay.events.KayListener;
 import io.kay.events.Publishes;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.fixtures.Promise;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 @KayTest
 @Import(DecoratorTests.Jobs.class)
+@Promise(page = "docs/authorization.md", value = "A decorator applies to listeners")
 class DecoratorTests {
 
     private static final ScopedValue<String> USER = ScopedValue.newInstance();

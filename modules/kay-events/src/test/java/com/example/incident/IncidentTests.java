@@ -45,6 +45,7 @@ import io.kay.events.history.Change;
 import io.kay.events.history.History;
 import io.kay.events.lane.Lanes;
 import io.kay.events.runtime.EventsRuntime;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.actuate.repair.CorrectionBegins;
 import io.kay.spring.boot.actuate.repair.Timelines;
@@ -52,6 +53,8 @@ import io.kay.spring.boot.actuate.repair.Timelines;
 /** The history on PostgreSQL, in tables that the release Elm has left. */
 @Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Promise(page = "docs/history.md",
+        value = "The history gives what is owed and has no hidden argument, and an erasure is final")
 class IncidentTests {
 
     private static final ConditionFactory EVENTUALLY = await().atMost(Duration.ofMinutes(1));

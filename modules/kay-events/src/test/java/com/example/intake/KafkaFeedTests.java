@@ -72,11 +72,13 @@ import io.kay.ActorSystem;
 import io.kay.Message;
 import io.kay.engine.Engine;
 import io.kay.events.KafkaFeed;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The feed with a real broker. Each test has a topic and a group of its own. */
 @ExtendWith(OutputCaptureExtension.class)
 @Slow
+@Promise(page = "docs/into-kay.md", value = "Records from Kafka take effect once")
 class KafkaFeedTests {
 
     private static final AtomicInteger TOPICS = new AtomicInteger();

@@ -22,9 +22,11 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.events.runtime.Operated.Repair;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 @Slow
+@Promise(page = "docs/into-kay.md", value = "Messages from transactions take effect once")
 class PostgresSenderTests extends SenderContract {
 
     private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

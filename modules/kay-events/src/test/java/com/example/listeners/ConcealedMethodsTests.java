@@ -27,10 +27,13 @@ import io.kay.events.KayListener;
 import io.kay.events.KaySchedule;
 import io.kay.events.KayTask;
 import io.kay.events.autoconfigure.KayListenerAutoConfiguration;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Beans whose classes are known only once they are made. */
 @Slow
+@Promise(page = "docs/events.md",
+        value = "A listener, task or schedule is called or refused, also if its bean's class is known only late")
 class ConcealedMethodsTests {
 
     private static final List<String> HEARD = new CopyOnWriteArrayList<>();

@@ -19,10 +19,12 @@ import io.kay.fixtures.Effort;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The database refuses one event of one box in a hundred. This test serves it, so it outlives each kill. */
 @Slow
+@Promise(page = "docs/events.md", value = "A bad event holds up only its instance")
 class BadEventTests {
 
     private static final int BAD = 7;

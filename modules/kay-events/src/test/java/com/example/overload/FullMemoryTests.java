@@ -19,6 +19,7 @@ import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -26,6 +27,7 @@ import io.kay.fixtures.Slow;
 @Slow
 @Timeout(3600)
 @ExtendWith(OneAtATime.class)
+@Promise(page = "docs/on-call.md#when-the-memory-is-full", value = "A full memory fails only new work")
 class FullMemoryTests {
 
     /** One pod gets two, and so is full long before the others. */

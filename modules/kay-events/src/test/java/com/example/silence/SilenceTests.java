@@ -25,9 +25,11 @@ import io.kay.events.KaySchedule;
 import io.kay.events.Publishes;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.fixtures.Promise;
 
 /** The start names what would never be called. */
 @ExtendWith(OutputCaptureExtension.class)
+@Promise(page = "docs/tasks.md", value = "A schedule that would never be called refuses the start")
 class SilenceTests {
 
     record Rung() {}

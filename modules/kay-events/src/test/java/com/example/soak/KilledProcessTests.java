@@ -17,10 +17,12 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import io.kay.fixtures.FreePorts;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** One process with its state in a directory. The application's database is served by this test, so it outlives each kill. */
 @Slow
+@Promise(page = "docs/events.md", value = "Events and tasks take effect once across a restart")
 class KilledProcessTests {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS) private Path folder;

@@ -46,6 +46,7 @@ import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /**
@@ -57,6 +58,8 @@ import io.kay.fixtures.Slow;
 @DisabledOnOs(OS.WINDOWS) // it cannot freeze a process
 @Timeout(2 * 3600)
 @ExtendWith(OneAtATime.class)
+@Promise(page = "docs/releases.md#roll-out", value = "A rolling update loses nothing")
+@Promise(page = "docs/tasks.md", value = "Events, tasks and schedules take effect once across a takeover")
 class ThreePodsTests {
 
     private static final int KILLS = Integer.getInteger("soak.kills", Effort.count(1, 1));

@@ -23,10 +23,13 @@ import io.kay.events.runtime.SetupException;
 import io.kay.events.supervision.Progress;
 import io.kay.events.task.OpenTask;
 import io.kay.fixtures.CrashImage;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Supervised tasks on real threads and a directory. A copy of the directory is what a crash at that moment would leave. */
 @Slow
+@Promise(page = "docs/tasks.md#report-parts-and-cancel",
+        value = "A crash keeps the parts that a task has sent, and a cancelled task stays cancelled")
 class SupervisionRestartTests {
 
     static class EarlierAuthor {

@@ -22,6 +22,7 @@ import io.kay.RefusedException;
 import io.kay.events.supervision.Progress;
 import io.kay.events.task.OpenTask;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
@@ -30,6 +31,8 @@ import io.kay.test.ActorTestKit;
 @KayTest(properties = {"kay.test.commits=true", "kay.packages=com.example.supervised"})
 @ContextConfiguration(classes = Author.class)
 @Slow
+@Promise(page = "docs/tasks.md#report-parts-and-cancel",
+        value = "Parts of a task keep their order, and nothing of a cancelled task reaches a handler")
 class SupervisionTests {
 
     @Autowired ActorTestKit kay;

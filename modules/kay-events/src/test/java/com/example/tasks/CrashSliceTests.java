@@ -12,6 +12,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.ContextConfiguration;
 
 import io.kay.Actors;
+import io.kay.fixtures.Promise;
 import io.kay.query.Query;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
@@ -19,6 +20,7 @@ import io.kay.test.ActorTestKit;
 /** Crashes and tasks in one kit. */
 @KayTest(properties = {"kay.test.commits=true", "kay.packages=com.example.tasks", "attempts=100"})
 @ContextConfiguration(classes = {Provider.class, TaskSliceTests.Subscriptions.class})
+@Promise(page = "docs/testing.md", value = "Tests of users can crash the system")
 class CrashSliceTests {
 
     @Autowired ActorTestKit kay;

@@ -12,9 +12,12 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.spring.boot.autoconfigure.ActorSystemBuilderCustomizer;
 
 /** Tasks in an application that takes part in building its system. */
+@Promise(page = "docs/reference/spring.md#wrong-settings",
+        value = "A setting that cannot take effect with the application's own beans refuses the start")
 class OwnBeansTests {
 
     @TempDir Path folder;

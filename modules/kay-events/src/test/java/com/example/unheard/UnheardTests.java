@@ -35,11 +35,13 @@ import io.kay.events.route.Unheard;
 import io.kay.events.runtime.EventsRuntime;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A listener that would never be called refuses the start. */
 @Slow
 @ExtendWith(OutputCaptureExtension.class)
+@Promise(page = "docs/events.md#limits", value = "A listener that would never be called refuses the start")
 class UnheardTests {
 
     @TempDir private Path directory;

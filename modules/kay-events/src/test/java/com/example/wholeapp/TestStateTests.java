@@ -48,12 +48,14 @@ import io.kay.events.KayListener;
 import io.kay.events.Publishes;
 import io.kay.events.TransactionalSender;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 /** The contexts of {@code @SpringBootTest} run beside the developer's application, on the same PostgreSQL. */
 @Slow
+@Promise(page = "docs/testing.md", value = "Tests of users leave their data alone")
 class TestStateTests {
 
     private static final PostgreSQLContainer DATABASE = new PostgreSQLContainer("postgres:17");

@@ -46,6 +46,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.imports.correction.Correction;
@@ -180,6 +181,7 @@ class CorrectionTests {
     }
 
     @Test
+    @Promise(page = "docs/history.md", value = "A correction changes each instance once")
     void aFileChangesEachInstanceOnce(CapturedOutput log) {
         deposit(100, "ann", "bob", "cy");
         String file = "\uFEFFCents;Customer;Remark\r\n-30;ann;\r\n\r\n5;bob;x\r\n-500;cy;\r\n";
@@ -209,6 +211,7 @@ class CorrectionTests {
     }
 
     @Test
+    @Promise(page = "docs/corrections.md#check-it", value = "A correction changes only the instances of its check")
     void aSearchChangesOnlyTheInstancesOfItsCheck() {
         deposit(4711, "ned", "ola");
         deposit(1, "pia");
@@ -225,6 +228,8 @@ class CorrectionTests {
     }
 
     @Test
+    @Promise(page = "docs/corrections.md#check-it",
+            value = "A correction changes no instance that appears after its check")
     void aRunReachesNoInstanceThatAppearsAfterItsPlan() {
         deposit(4242, "tom", "val");
         application.beforeTheCalls.add(() -> {

@@ -23,6 +23,7 @@ import org.testcontainers.postgresql.PostgreSQLContainer;
 
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Real processes with commits, and with the 256 MB of heap that each {@link Pod} has. */
@@ -66,6 +67,7 @@ class KilledImportTests {
     }
 
     @Test
+    @Promise(page = "docs/import.md", value = "An import may be repeated after a kill")
     void afterAKillTheRepetitionSpawnsEachRowOnce() throws IOException {
         Kind.write(folder.resolve("rows.csv"), ROWS);
         pods.add(1);

@@ -28,10 +28,12 @@ import io.kay.AskTimeoutException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.imports.correction.Correction;
 
 @Slow
+@Promise(page = "docs/corrections.md", value = "A correction applies once despite timeouts")
 class SlowCorrectionTests {
 
     private static final Semaphore ENTERED = new Semaphore(0);

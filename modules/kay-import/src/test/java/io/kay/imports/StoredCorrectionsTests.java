@@ -17,6 +17,7 @@ import org.springframework.util.FileSystemUtils;
 import io.kay.ActorSystem;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Promise;
 import io.kay.imports.CorrectionLog.Entry;
 import io.kay.imports.PastCorrection.About;
 import io.kay.imports.PastCorrection.Begin;
@@ -26,6 +27,7 @@ import io.kay.imports.PastCorrection.Update;
 import io.kay.simulation.Simulation;
 
 /** Opens a snapshot with a finished and an unfinished {@code KayCorrection}. Time is virtual, or they would expire. */
+@Promise(page = "docs/upgrading.md", value = "The corrections that a release has stored open whole")
 class StoredCorrectionsTests {
 
     private static final Begin FINISHED = new Begin(new UUID(0, 1),

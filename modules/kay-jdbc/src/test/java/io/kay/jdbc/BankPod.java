@@ -37,8 +37,10 @@ final class BankPod implements AutoCloseable {
     BankPod(String name, int port, boolean fixed, Duration patience, Path folder, PGSimpleDataSource database,
             String schema) throws IOException {
         log = folder.resolve(name + ".log");
-        process = Jvm.quick("-ea", "-Xmx256m", "-D" + Account.FIXED + "=" + fixed, "-Dorg.slf4j.simpleLogger.showDateTime=true", "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS")
-                .main(BankMain.class, name, "" + port, folder.resolve(name).toString(), database.getUrl(), database.getUser(), database.getPassword(), schema, patience.toString())
+        process = Jvm.quick("-ea", "-Xmx256m", "-D" + Account.FIXED + "=" + fixed,
+                "-Dorg.slf4j.simpleLogger.showDateTime=true", "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS")
+                .main(BankMain.class, name, "" + port, folder.resolve(name).toString(), database.getUrl(),
+                        database.getUser(), database.getPassword(), schema, patience.toString())
                 .redirectError(log.toFile())
                 .start();
         commands = new PrintWriter(process.getOutputStream(), true, UTF_8);

@@ -23,6 +23,7 @@ import io.kay.cluster.FixedDomains;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.index.OrderedIndex;
 import io.kay.query.Ordering;
@@ -30,6 +31,9 @@ import io.kay.query.Query;
 
 /** A query of committed state needs no cut. One statement confirms the claims of all its domains in a process. */
 @Slow
+@Promise(page = "docs/postgresql.md#read-from-memory",
+        value = "Without the lease, a query does not wait for a handler of another type, and a deposed process"
+                + " answers none")
 class ConfirmedQueriesTest extends StoreFixture {
 
     private static final int DOMAINS = 8;

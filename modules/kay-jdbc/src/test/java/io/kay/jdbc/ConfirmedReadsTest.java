@@ -19,10 +19,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A read of committed state needs no cut. It waits only until the database has confirmed the claim. */
 @Slow
+@Promise(page = "docs/postgresql.md#read-from-memory",
+        value = "Without the lease, a call that reads in one process does not wait for a handler of another type,"
+                + " and a deposed process answers none")
 class ConfirmedReadsTest extends StoreFixture {
 
     private static final Semaphore BLOCKED = new Semaphore(0);

@@ -13,10 +13,12 @@ import io.kay.KeyAddress;
 import io.kay.ResumeAction;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** What was erased leaves all tables and the cache. Values begin with a mark, which is searched for. */
 @Slow
+@Promise(page = "docs/personal-data.md#erase-data", value = "Erased values leave all tables")
 class ErasedRowsTest extends MarkFixture {
 
     private static final String STAYS = "stays";

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.kay.Id;
 import io.kay.JournalException;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.door.Lease;
 import io.kay.jdbc.DatabaseProxy.Fault;
@@ -30,6 +31,9 @@ import io.kay.remote.ClaimedDomain;
 
 /** What happens when an owner, the network or the database fails. */
 @Slow
+@Promise(page = "docs/postgresql.md",
+        value = "On PostgreSQL, a former owner is fenced, an outage loses nothing, and lost commits are noticed")
+@Promise(page = "docs/backups.md", value = "A backup of PostgreSQL opens as it was")
 class FailuresTest extends StoreFixture {
 
     private static final String MARK = "marked commit";

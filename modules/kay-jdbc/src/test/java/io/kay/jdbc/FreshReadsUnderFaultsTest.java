@@ -20,6 +20,7 @@ import io.kay.fixtures.Effort;
 import io.kay.fixtures.OneAtATime;
 import io.kay.fixtures.Pod;
 import io.kay.fixtures.Pods;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Relay;
 import io.kay.fixtures.Slow;
 import io.kay.internal.door.Lease;
@@ -62,6 +63,8 @@ class FreshReadsUnderFaultsTest extends OdometerFixture {
 
     /** Nothing makes a single process wait until its predecessor is missed, so the lease of that one is still valid. */
     @Test
+    @Promise(page = "docs/postgresql.md#read-from-memory",
+            value = "A former owner answers no read once its successor has answered")
     void aSecondProcessClaimsWhileTheFirstIsReadWithoutAPause() throws IOException {
         List<Pod> processes = List.of(launch("first", false), launch("second", false));
         processes.forEach(Pod::awaitReady);

@@ -18,6 +18,7 @@ import io.kay.Id;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Disk;
 import io.kay.internal.storage.file.SnapshotDirectory;
@@ -52,6 +53,8 @@ class ImportExportTest extends StoreFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"snapshot", "commits"})
+    @Promise(page = "docs/backups.md",
+            value = "A backup opens as it was, also after it has gone into the database and back")
     void aDirectoryGoesIntoTheDatabaseAndBack(String kind) {
         Id<Tally> id;
         long expected;

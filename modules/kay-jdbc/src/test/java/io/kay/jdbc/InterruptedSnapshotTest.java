@@ -92,7 +92,9 @@ class InterruptedSnapshotTest extends MarkFixture {
     private void kill(Step step, Path cache) throws IOException {
         Path log = temp.resolve("killed.log");
         Process process = Jvm.quick("-ea", "-Xmx256m")
-                .main(Notebook.class, database.getUrl(), database.getUser(), database.getPassword(), schema, cache.toString(), "" + step.removes(), "" + step.number()).redirectErrorStream(true)
+                .main(Notebook.class, database.getUrl(), database.getUser(), database.getPassword(), schema,
+                        cache.toString(), "" + step.removes(), "" + step.number())
+                .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
         // The log has as many rows as the commits happened to be, so a run may lack the last step of the rehearsal.

@@ -19,11 +19,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.transaction.Transactions;
 
 /** On a pod, beans use a system that has no instances itself, so their sends take other ways than in one process. */
 @Slow
+@Promise(page = "kay-engine/src/main/java/io/kay/transaction/package-info.java",
+        value = "On pods, what a transaction or a repeated lambda sends arrives once")
 class JoinedSendsOnPodsTest extends StoreFixture {
 
     private static final Duration DAY = Duration.ofDays(1);

@@ -22,6 +22,7 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.door.Lease;
 import io.kay.query.Query;
@@ -30,6 +31,8 @@ import io.kay.transaction.Transactions;
 
 /** A read of committed state needs no statement, and a successor waits until its predecessor can give no such answer. */
 @Slow
+@Promise(page = "docs/postgresql.md#read-from-memory",
+        value = "A read needs no statement, and a former owner answers none once its successor has answered")
 class LeasedReadsTest extends StoreFixture {
 
     private static final List<Integer> KEYS = IntStream.range(0, 12).boxed().toList();

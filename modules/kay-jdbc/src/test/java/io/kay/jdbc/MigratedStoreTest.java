@@ -18,11 +18,14 @@ import io.kay.annotation.Key;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
 /** A migration that changes no layout, so only the stored list says that it has run. */
 @Slow
+@Promise(page = "docs/migrations.md",
+        value = "On PostgreSQL, a migration takes effect once, or the start changes nothing")
 class MigratedStoreTest extends StoreFixture {
 
     abstract static class Jar {

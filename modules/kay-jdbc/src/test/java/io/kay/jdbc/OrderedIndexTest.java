@@ -20,6 +20,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.index.OrderedIndex;
 import io.kay.query.Condition;
@@ -29,6 +30,7 @@ import io.kay.query.Query;
 
 /** PostgreSQL is the oracle for the orders and ranges of an index. Its collation is "C", and texts have no surrogates. */
 @Slow
+@Promise(page = "docs/queries.md#add-an-index", value = "Indexes serve orders and ranges as PostgreSQL does")
 class OrderedIndexTest {
 
     @ActorType

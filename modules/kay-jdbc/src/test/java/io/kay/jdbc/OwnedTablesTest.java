@@ -21,6 +21,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.internal.storage.copy.DirectorySource;
@@ -30,6 +31,7 @@ import io.kay.jdbc.tables.Tables;
 /** A role without special rights writes the tables. They begin with ann=5 and bob=7, and then Ann gets one more. */
 @Slow
 @SuppressWarnings("UnusedVariable") // the tables read the fields
+@Promise(page = "docs/tables.md", value = "The tables keep what their owners have set")
 class OwnedTablesTest extends StoreFixture {
 
     private static final String ROWS = "select string_agg(holder || '=' || cents, ' ' order by holder) from purse";

@@ -12,10 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.ActorSystem;
 import io.kay.SnapshotSettings;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** One seed gives one final state. {@link RepeatablePodsTest} shows the same for pods. */
 @Slow
+@Promise(page = "docs/simulations.md#get-the-same-result-each-time",
+        value = "One seed gives one result on any number of workers and after a restart")
 class RepeatableRunsTest {
 
     private static final long SEED = 42;

@@ -21,11 +21,14 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.value.GeneratedKey;
 
 /** No generated key comes twice when the tables go back to an older state, or one process grows into pods. */
 @Slow
+@Promise(page = "docs/keys.md",
+        value = "No key is generated twice when the tables go back, or one process grows into pods")
 class RestoredKeysTest extends StoreFixture {
 
     @ActorType

@@ -22,6 +22,7 @@ import io.kay.annotation.Spawn;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.placement.ShardKey;
 import io.kay.plain.Calls;
@@ -29,6 +30,8 @@ import io.kay.query.Query;
 
 /** Where keys lie on pods, also on those that have grown from one process. */
 @Slow
+@Promise(page = "docs/placement.md",
+        value = "Equal shard keys share a domain, and new keys skip that of a former single process")
 class ShardKeysTest extends StoreFixture {
 
     private static final List<Shelf.Code> CODES =

@@ -24,12 +24,14 @@ import io.kay.NoSuchInstanceException;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.stale.StaleReads;
 
 /** While a test has locked the table of claims, no statement of kay ends. So what is answered then has needed none. */
 @Slow
+@Promise(page = "docs/stale-reads.md", value = "A stale read needs no statement, and is no older than stated")
 class StaleReadsTest extends StoreFixture {
 
     private static final Duration HOUR = Duration.ofHours(1);

@@ -17,6 +17,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.subscription.SubscriptionLostException;
 import io.kay.subscription.SubscriptionLostException.Reason;
@@ -24,6 +25,7 @@ import io.kay.subscription.Subscriptions;
 
 /** An owner that does not reach its database cannot know whether a successor emits. */
 @Slow
+@Promise(page = "docs/out-of-kay.md#subscriptions", value = "A subscriber has no silent gap while the database is away")
 class SubscribersInOutageTest extends StoreFixture {
 
     public record Call(String text) {}

@@ -36,6 +36,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.internal.storage.copy.DirectorySource;
@@ -43,6 +44,7 @@ import io.kay.internal.storage.copy.StateCopy;
 import io.kay.jdbc.tables.Tables;
 
 @Slow
+@Promise(page = "docs/tables.md", value = "SQL tables equal the state")
 class TablesTest extends StoreFixture {
 
     private static final String MARKER = "marker-4711";

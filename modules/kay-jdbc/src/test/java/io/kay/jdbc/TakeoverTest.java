@@ -24,11 +24,13 @@ import org.testcontainers.junit.jupiter.Testcontainers;
 
 import io.kay.DomainLostException;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The leader's patience is an hour here, so only the evidence of a death can remove a pod. */
 @Slow
 @Testcontainers(disabledWithoutDocker = true)
+@Promise(page = "docs/pods.md", value = "Pods take over from a killed one")
 class TakeoverTest {
 
     private static final int ACCOUNTS = 20;

@@ -26,6 +26,7 @@ import io.kay.SnapshotSettings;
 import io.kay.cluster.ClusteredSystem;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.CommitLogReader;
@@ -36,6 +37,7 @@ import io.kay.query.Query;
 
 /** A takeover and a move keep the stored instances and their log, instead of saving them again. */
 @Slow
+@Promise(page = "docs/pods.md#add-stop-and-lose-pods", value = "A takeover and a move upload no instances")
 class ThinSnapshotsTest extends StoreFixture {
 
     private static final Path STORED = Path.of("src/test/resources/stored/thin/format-6");

@@ -82,7 +82,8 @@ final class TlsPostgres {
         Path directory = Files.createTempDirectory("keys");
         Path file = directory.resolve("server.p12");
         try {
-            ProcessBuilder keytool = Jvm.tool("keytool", "-keystore", file.toString(), "-genkeypair", "-alias", "server",
+            ProcessBuilder keytool = Jvm.tool("keytool", "-keystore", file.toString(), "-genkeypair", "-alias",
+                    "server",
                     "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=localhost", "-storepass", PASSWORD);
             assertThat(keytool.start().waitFor()).isZero();
             return KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());

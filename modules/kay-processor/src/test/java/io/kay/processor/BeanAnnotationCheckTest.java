@@ -11,7 +11,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
+
 /** What only works on a bean fails the build of an actor type, unless no result depends on it. */
+@Promise(page = "docs/reference/api.md",
+        value = "No annotation that works only on a bean is ignored in silence on an actor type")
 class BeanAnnotationCheckTest {
 
     private static final String SPRING = "org.springframework.";

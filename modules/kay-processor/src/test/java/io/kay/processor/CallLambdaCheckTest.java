@@ -6,7 +6,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
+
 /** A lambda that kay records as one call may say nothing else. */
+@Promise(page = "docs/broadcasts.md#a-lambda-names-one-call",
+        value = "A lambda means what it says, or the build refuses it")
 class CallLambdaCheckTest {
 
     private static final String SOURCE =

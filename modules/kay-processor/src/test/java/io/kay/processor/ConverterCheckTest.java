@@ -8,7 +8,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
+
 /** A converter may be meant to encrypt, so one that kay would not call fails the build. */
+@Promise(page = "docs/reference/api.md", value = "No converter is ignored in silence")
 class ConverterCheckTest {
 
     @TempDir private Path temp;

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
+
 /** A rule of an entity fails the build, unless it holds in kay too. */
+@Promise(page = "docs/reference/api.md", value = "No annotation of an entity is ignored in silence on an actor type")
 class EntityAnnotationCheckTest {
 
     private static final String IMPORTS = "import jakarta.persistence.*; import jakarta.persistence.Id;"

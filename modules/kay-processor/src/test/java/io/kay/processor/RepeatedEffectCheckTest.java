@@ -12,7 +12,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.fixtures.Promise;
+
 /** A handler that runs again may use no bean that has an effect, and no handler may read its caller's thread. */
+@Promise(page = "docs/authorization.md", value = "A handler that reads its caller's user fails the build")
+@Promise(page = "docs/transactions.md#five-rules",
+        value = "The build refuses an effect that a repeated handler would have twice")
 class RepeatedEffectCheckTest {
 
     private static final String HEADER = "package p; import io.kay.*; import io.kay.annotation.*; import java.util.*;"

@@ -7,7 +7,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
+
 /** A handler that calls must make the same calls in each run, and must not retry them. */
+@Promise(page = "docs/transactions.md#five-rules",
+        value = "The build refuses random values and retries that would spoil the calls of a repeated handler")
 class RepeatedHandlerCheckTest {
 
     private static final String SOURCE = """

@@ -22,6 +22,7 @@ import org.springframework.util.FileSystemUtils;
 import io.kay.ActorSystem;
 import io.kay.ActorSystemStoppedException;
 import io.kay.SnapshotSettings;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.runs.Flu.Person;
 import io.kay.space.Layer;
@@ -29,6 +30,8 @@ import io.kay.space.Layer;
 /** The files of a run in one process. */
 @Slow
 @Timeout(600)
+@Promise(page = "docs/simulations.md#stop-and-go-on",
+        value = "A run goes on from its checkpoint with the same CSV file")
 class CheckpointsTest {
 
     private final Flu flu = new Flu();

@@ -33,6 +33,7 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.Discovery;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.tick.Tickers;
 import io.kay.query.Query;
@@ -160,6 +161,8 @@ class ThreeMachinesTest {
     }
 
     @Test
+    @Promise(page = "docs/simulations.md#stop-and-go-on",
+            value = "A run goes on from its checkpoint with the same CSV file when a machine is lost")
     void aSweepOutlivesTheLossOfItsDriver() throws IOException {
         aSweepOutlivesTheLossOfAMachine("a", false);
     }

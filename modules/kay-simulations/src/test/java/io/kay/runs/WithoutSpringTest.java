@@ -16,10 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.ActorSystem;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A process that has only the engine, this module and their libraries. */
 @Slow
+@Promise(page = "docs/simulations.md#stop-and-go-on",
+        value = "A run whose process dies in a tick goes on from its checkpoint, also without Spring")
 class WithoutSpringTest {
 
     private static final Pattern NEEDED = Pattern.compile(".*[/\\\\](kay-(engine|simulations)[/\\\\].*"
@@ -45,7 +48,10 @@ class WithoutSpringTest {
         Path log = folder.resolve("log");
         Process process = Jvm.quick()
                 .classPath(classPath)
-                .main(Main.class, folder.toString(), Integer.toString(fatalTick)).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+                .main(Main.class, folder.toString(), Integer.toString(fatalTick))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
         try {
             assertThat(process.waitFor(Flu.LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
         } finally {

@@ -15,9 +15,12 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 
 /** Random spaces give what a look at each record gives, in the stated order, however the records were put. */
+@Promise(page = "docs/spaces.md",
+        value = "A space finds the neighbours that a search of all records finds, in one order")
 class BruteForceTest {
 
     private static final Seeds SEEDS = Seeds.of(BruteForceTest.class, 60, 300);

@@ -28,7 +28,10 @@ class GarbageTest {
             throws IOException, InterruptedException {
         Path output = folder.resolve("output");
         Process process = Jvm.ordinary("-Xbatch", "-XX:+UseSerialGC", "-Xmx128m")
-                .main(Model.class).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+                .main(Model.class)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(output)).isZero();

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Id;
+import io.kay.fixtures.Promise;
 
+@Promise(page = "docs/spaces.md",
+        value = "A space finds its neighbours in one order, whatever its size and the number of threads")
 class SpaceTest {
 
     enum Health {

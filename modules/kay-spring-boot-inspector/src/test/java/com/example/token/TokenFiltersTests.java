@@ -59,6 +59,7 @@ import io.kay.RefusedException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.Refusal;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.sse.EventStreams;
@@ -70,6 +71,7 @@ import io.kay.sse.EventStreams;
         properties = {"server.address=127.0.0.1", "kay.ask.timeout=60s"})
 @ExtendWith(OutputCaptureExtension.class)
 @Timeout(120)
+@Promise(page = "docs/out-of-kay.md#when-a-connection-ends", value = "Streams pass token filters")
 class TokenFiltersTests {
 
     private static final String TOKEN = "Bearer ann";

@@ -24,10 +24,12 @@ import io.kay.Actors;
 import io.kay.Id;
 import io.kay.Panic;
 import io.kay.ResumeAction;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A link leads to what it names, and an action changes exactly what its dialog names. */
 @Slow
+@Promise(page = "docs/inspector.md", value = "An action in the inspector changes only what its dialog or link names")
 class ActionsTests extends InBrowser {
 
     private static Town town;

@@ -27,12 +27,14 @@ import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.bookings.Bookings;
 import io.kay.bookings.Hold;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.reactive.ReactiveActorSystem;
 
 /** The diagnosis in one process, and its panel. */
 @Timeout(300)
 @Slow
+@Promise(page = "docs/on-call.md", value = "The inspector says why an instance is stuck")
 class DiagnosisTests extends DiagnosisCases {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";

@@ -21,11 +21,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import io.kay.ActorSystem;
 import io.kay.events.KayListener;
 import io.kay.events.KayTask;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The view of all that has failed, behind Spring Security with CSRF protection. */
 @ExtendWith(OutputCaptureExtension.class)
 @Slow
+@Promise(page = "docs/inspector.md", value = "The inspector repairs each kind of failure")
 class RepairViewTests extends InBrowser {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)>";

@@ -26,6 +26,7 @@ import org.springframework.web.client.RestClient;
 
 import io.kay.Actors;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.runs.Run;
@@ -83,6 +84,7 @@ class RunsViewTests extends InBrowser {
     }
 
     @Test
+    @Promise(page = "docs/inspector.md#watch-a-simulation", value = "The inspector shows and holds a run")
     void itShowsTheTickAndTheCurvesAndHoldsTheRun() throws IOException {
         List<AuditEvent> audit = new CopyOnWriteArrayList<>();
         AtomicInteger readings = new AtomicInteger();
@@ -130,6 +132,8 @@ class RunsViewTests extends InBrowser {
     }
 
     @Test
+    @Promise(page = "docs/inspector.md#watch-a-simulation",
+            value = "The inspector masks the curves of a run by default")
     void byDefaultItOnlyReadsAndShowsNoValue() {
         try (Town town = Town.start(SEEDLINGS, EXPOSED, "management.endpoint.kay.show-values=never");
                 Run run = failing(town).start()) {

@@ -15,11 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.Actors;
 import io.kay.KayException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 /** The page shows what has happened: to an instance, between types, and in a failure. */
 @Slow
+@Promise(page = "docs/inspector.md#find-an-instance",
+        value = "The inspector's panel equals the instance, also after a rollback")
 class TruthTests extends InBrowser {
 
     private static final String CAUSE = "Caused by: java.lang.NumberFormatException";

@@ -16,12 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.Id;
 import io.kay.Panic;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.image.AtCut;
 import io.kay.internal.storage.save.Snapshots;
 
 /** The views of the whole system, and what they do with the application's text. */
 @Slow
+@Promise(page = "docs/inspector.md", value = "The inspector shows the running system and its instances")
 class ViewsTests extends InBrowser {
 
     private static final String HOSTILE = "\"'><img id=injected src=x onerror=alert(1)></td><script>alert(2)</script>";

@@ -37,10 +37,12 @@ import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Tries each route of the reference, which {@code RoutesReferenceTest} keeps complete, so a new one is tried too. */
 @Slow
+@Promise(page = "docs/corrections.md", value = "Each change through an endpoint needs one of the write-roles")
 class WriteRolesTests {
 
     private static final String REFUSAL = "management.endpoint.kay.write-roles";

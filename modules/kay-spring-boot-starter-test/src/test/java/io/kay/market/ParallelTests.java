@@ -11,11 +11,13 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.test.ActorTestKit;
 
 @Slow
+@Promise(page = "docs/testing.md", value = "Tests of users can run in parallel")
 class ParallelTests {
 
     /** Each method waits until another one runs, which must be one of the other class. */

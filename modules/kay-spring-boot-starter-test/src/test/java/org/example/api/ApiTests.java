@@ -55,6 +55,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.annotation.Receive;
 import io.kay.annotation.RequestId;
 import io.kay.failure.Refusal;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.web.ByKey;
 import io.kay.web.IdempotencyKey;
@@ -65,6 +66,8 @@ import io.kay.web.IdempotencyKey;
 @SpringBootTest(classes = ApiTests.Application.class, webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
         properties = {"server.address=127.0.0.1", "spring.graphql.schema.locations=classpath:api/",
                 "kay.ask.timeout=1m"})
+@Promise(page = "docs/controllers.md#describe-the-api",
+        value = "Both springdoc and GraphQL understand ids, keys and refusals")
 class ApiTests {
 
     @LocalServerPort private int port;

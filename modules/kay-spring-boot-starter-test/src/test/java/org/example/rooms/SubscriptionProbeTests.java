@@ -16,6 +16,7 @@ import io.kay.RefusedException;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.spring.boot.test.KayTest;
 import io.kay.subscription.SubscriptionListener;
 import io.kay.subscription.SubscriptionLostException;
@@ -23,6 +24,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.SubscriptionProbe;
 
 @KayTest(properties = {"kay.failures.policy=undo", "kay.test.commits=true"})
+@Promise(page = "docs/testing.md#subscribe", value = "The test kit subscribes to an instance")
 class SubscriptionProbeTests {
 
     public record Line(String text) {}

@@ -46,6 +46,7 @@ import io.kay.annotation.OnAlarm;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.spring.boot.test.KayTest;
@@ -54,6 +55,7 @@ import io.kay.test.ActorTestKit;
 /** Constraints on state and on results hold after each call, as they do at a flush in JPA. */
 @KayTest(properties = "kay.test.commits=true")
 @Slow
+@Promise(page = "docs/controllers.md", value = "Constraints on state and results hold after each call")
 class StateValidationTests {
 
     @SpringBootApplication

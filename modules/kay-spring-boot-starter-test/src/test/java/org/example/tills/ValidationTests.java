@@ -25,6 +25,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.spring.boot.test.KayTest;
@@ -33,6 +34,7 @@ import io.kay.test.ActorTestKit;
 /** Constraints on parameters hold wherever a call is made. */
 @KayTest(properties = {"kay.failures.policy=undo", "kay.test.commits=true"})
 @Slow
+@Promise(page = "docs/controllers.md", value = "Constraints on parameters hold wherever a call is made")
 class ValidationTests {
 
     @SpringBootApplication

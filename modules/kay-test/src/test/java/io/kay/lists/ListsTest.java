@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import io.kay.Actors;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.query.Condition;
@@ -29,6 +30,9 @@ import io.kay.query.QueryPage;
 import io.kay.test.ActorTestKit;
 
 @Slow
+@Promise(page = "docs/queries.md#add-an-index",
+        value = "Indexes serve orders, ranges and elements, results show what they refer to, and a query by key"
+                + " asks only its domains")
 class ListsTest {
 
     private static final int POSTS = 1500;

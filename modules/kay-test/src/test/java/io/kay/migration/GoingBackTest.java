@@ -33,12 +33,16 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** The classes are releases of one actor type, which open one directory in any order. */
 @Slow
+@Promise(page = "docs/releases.md",
+        value = "Going back and forward again gives the values of the straight way, or a refusal whose remedy leads"
+                + " there, unless it skips a migration with an unchanged actor class")
 class GoingBackTest {
 
     @TempDir private Path directory;

@@ -24,10 +24,13 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Each class is a release that follows {@link First}, and drops the fields that its test does not need. */
 @Slow
+@Promise(page = "kay-engine/src/main/java/io/kay/migration/package-info.java",
+        value = "Each migration sees what the earlier ones have made and loses no element, or the start is refused")
 class MigrationResultsTest {
 
     @TempDir private Path directory;

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -19,6 +20,9 @@ class ReleaseRunsTest {
     @TempDir private Path directory;
 
     @Test
+    @Promise(page = "docs/releases.md",
+            value = "Each way through the releases gives the values of the straight one, or a refusal whose remedy"
+                    + " leads there, unless it skips a migration with an unchanged actor class")
     void eachWayEndsWithTheValuesOfTheStraightOne() {
         Seeds.of(ReleaseRunsTest.class, 1, 3).forEach(seed -> ReleaseRun.run(directory, seed));
     }

@@ -43,6 +43,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.index.Index;
@@ -54,6 +55,8 @@ import io.kay.upgrade.Backfill;
 
 /** The classes are releases of one actor type, which open one directory in turn. */
 @Slow
+@Promise(page = "docs/migrations.md",
+        value = "A migration takes effect once, also after a skipped release, or the start changes nothing")
 class StartMigrationsTest {
 
     @TempDir private Path directory;

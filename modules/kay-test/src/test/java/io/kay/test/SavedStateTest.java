@@ -19,11 +19,13 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
 /** A state that one release has saved, opened by the next. */
 @Slow
+@Promise(page = "docs/migrations.md", value = "A state that a test has saved is migrated or refused as in production")
 class SavedStateTest {
 
     @ActorType(name = "Member")

@@ -51,11 +51,14 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.KilledJournals;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.value.ConvertedBy;
 
 /** What absent values, forms, classes and packed values may become in the next version of an actor. */
 @Slow
+@Promise(page = "docs/changing-actors.md",
+        value = "Absent, converted and packed values of changed actors are kept, or the start is refused")
 class ChangedValuesTest {
 
     enum Role { ADMIN, GUEST }

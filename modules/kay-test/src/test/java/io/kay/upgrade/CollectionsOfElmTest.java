@@ -21,12 +21,14 @@ import io.kay.Actors;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.index.Index;
 import io.kay.query.Condition;
 import io.kay.query.Operator;
 import io.kay.query.Query;
 
 /** Elm stored a collection of any size as one array, and a callee's changes as bytes of that array. */
+@Promise(page = "docs/upgrading.md", value = "The collections that Elm has stored open whole, and can be changed")
 class CollectionsOfElmTest {
 
     private static final int SIZE = 1500;

@@ -30,6 +30,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
@@ -38,6 +39,8 @@ import io.kay.migration.Migration;
  * Forum} with a thread of 3,000 posts, a fee of -5, and one visit at the offset -08:00 of the {@link ChangingZone}.
  */
 @Slow
+@Promise(page = "docs/changing-actors.md#change-the-type-of-a-field",
+        value = "Deep values of an earlier release are converted, and unreadable ones refuse the start")
 class DeepValuesTest {
 
     @TempDir private Path directory;

@@ -30,10 +30,12 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A stored map finds its keys by {@code equals}, although it stores their texts. */
 @Slow
+@Promise(page = "docs/reference/state.md#lists-and-maps", value = "A map finds each key that it lists")
 class EqualKeysTest {
 
     @TempDir private Path directory;

@@ -37,6 +37,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.index.Index;
 import io.kay.plain.Calls;
@@ -47,6 +48,8 @@ import io.kay.upgrade.ChangedValuesTest.Places;
 
 /** The changes of a type that need no code, at each depth, and the refusals of all others. */
 @Slow
+@Promise(page = "docs/changing-actors.md",
+        value = "A change that loses nothing needs no code, and a refusal shows the method to write")
 class LosslessChangesTest {
 
     enum Level { IRON, GOLD, SILVER }

@@ -33,11 +33,14 @@ import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.Spawn;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 
 /** What is stored gets a value for a new field from the code of the release, or the start is refused. */
 @Slow
+@Promise(page = "docs/changing-actors.md",
+        value = "A new field gets its value from the code of the release, or the start is refused")
 class NewFieldsTest {
 
     @TempDir private Path directory;

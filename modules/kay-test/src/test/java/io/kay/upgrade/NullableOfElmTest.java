@@ -26,9 +26,12 @@ import io.kay.annotation.Key;
 import io.kay.annotation.MaxLength;
 import io.kay.annotation.RequestId;
 import io.kay.failure.Refusal;
+import io.kay.fixtures.Promise;
 import io.kay.index.Index;
 
 /** Elm ignored {@code @Nullable}. The same source, compiled again, opens what Elm has stored before a crash. */
+@Promise(page = "docs/upgrading.md",
+        value = "A program of Elm with nullable fields keeps working, and keeps its stored values")
 class NullableOfElmTest {
 
     enum Role { ADMIN, GUEST }

@@ -20,10 +20,13 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A request that is repeated after a release takes effect once, and its answer has no invented part. */
 @Slow
+@Promise(page = "docs/requests.md",
+        value = "A request that is repeated after a release takes effect once, and gets no invented answer")
 class RememberedAnswersTest {
 
     private static final String PAY = "RememberedAnswersTest.First.Pay";

@@ -14,10 +14,13 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.migration.Migration;
 import io.kay.transaction.Unique;
 
 /** Migrations on the stored files of two domains. */
+@Promise(page = "docs/migrations.md",
+        value = "A migration takes effect once on stored files, also on a prepared transaction")
 class StoredMigrationsTest {
 
     /** A later release of the class that has written {@code transactions-6.zip}. */

@@ -21,10 +21,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The pages of large collections and the hashes of their sets are a stored format, which Elm must not open. */
 @Slow
+@Promise(page = "docs/upgrading.md", value = "The pages of large collections that a release has stored open whole")
 class StoredPagesTest {
 
     private static final int SIZE = 600;

@@ -18,6 +18,7 @@ import io.kay.Actors;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.message.MessageTypes;
@@ -29,6 +30,8 @@ import io.kay.simulation.CrashingDomains.Domain;
  * without the overtaking call. In all files, the last commit of a domain has an unread message.
  */
 @Slow
+@Promise(page = "docs/upgrading.md",
+        value = "The parked messages, retries and timers that a release has stored keep working")
 class StoredRetriesTest {
 
     private static final AtomicBoolean BROKEN = new AtomicBoolean();

@@ -17,12 +17,15 @@ import io.kay.RefusedException;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
 
 /** Opens a unique field whose zero Ginkgo has given to more instances than a claim lists. */
 @Slow
+@Promise(page = "docs/upgrading.md",
+        value = "The unique values that a release has stored keep their owners, also zeros")
 class StoredZerosTest {
 
     private static final int SHARING = 110;

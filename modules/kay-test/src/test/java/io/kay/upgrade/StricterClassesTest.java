@@ -40,6 +40,7 @@ import io.kay.annotation.MaxLength;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.migration.Migration;
 import io.kay.upgrade.ChangedValuesTest.Places;
@@ -47,6 +48,8 @@ import io.kay.value.ConvertedBy;
 
 /** A start finds the stored values that fit the layout, but not the code of the new classes. */
 @Slow
+@Promise(page = "docs/changing-actors.md#change-the-type-of-a-field",
+        value = "A start refuses state that changed classes cannot read")
 class StricterClassesTest {
 
     @TempDir private Path directory;

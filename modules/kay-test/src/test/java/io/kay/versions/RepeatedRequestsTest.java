@@ -27,12 +27,14 @@ import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.upgrade.Backfill;
 import io.kay.value.GeneratedKey;
 
 /** After an upgrade, a request id still tells a repetition from another call. */
 @Slow
+@Promise(page = "docs/releases.md#roll-out", value = "Two versions agree on request ids")
 class RepeatedRequestsTest {
 
     record Details(Optional<String> wish, @Nullable String note, Map<String, BigDecimal> prices, Map<UUID, Long> counts,

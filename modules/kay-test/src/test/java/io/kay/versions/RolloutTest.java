@@ -20,6 +20,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.storage.file.Checksum;
 import io.kay.internal.storage.migration.Rollout;
@@ -29,6 +30,7 @@ import io.kay.upgrade.Backfill;
 
 /** What the dry run says about the rolling update of a cluster. */
 @Slow
+@Promise(page = "docs/releases.md#roll-out", value = "The dry run lists what fails while two versions run")
 class RolloutTest {
 
     private static final String FIRST = "io.kay.versions.RolloutTest.First";

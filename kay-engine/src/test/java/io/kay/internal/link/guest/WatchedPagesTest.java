@@ -26,10 +26,12 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.internal.route.GuestType;
 import io.kay.subscription.PageWatcher;
 
 /** A page that closes is told to the instances that watch it, and to no other. */
+@Promise(page = "docs/out-of-kay.md#subscriptions", value = "Presence keeps no ghost of a page that has closed")
 class WatchedPagesTest {
 
     @ActorType

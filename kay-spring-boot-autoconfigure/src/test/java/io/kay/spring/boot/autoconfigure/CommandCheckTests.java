@@ -24,7 +24,10 @@ import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
+import io.kay.fixtures.Promise;
+
 /** In the tables, a word is an argument unless it begins with {@code env:}, {@code jvm:} or {@code file:}. */
+@Promise(page = "docs/tables.md", value = "A slip in a command ends the start")
 class CommandCheckTests {
 
     @ParameterizedTest

@@ -25,9 +25,12 @@ import io.kay.city.Car;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.remote.DomainStore;
 
 /** A setting that cannot take effect refuses the start. SetUpsIT shows it after real AOT processing. */
+@Promise(page = "docs/reference/spring.md#wrong-settings",
+        value = "A setting that cannot take effect refuses the start")
 class IgnoredSettingsTests {
 
     @TempDir Path folder;

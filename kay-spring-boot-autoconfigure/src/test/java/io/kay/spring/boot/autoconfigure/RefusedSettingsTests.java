@@ -23,11 +23,14 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Whole starts with wrong settings. {@link SettingsCheckTests} has the single rules. */
 @ExtendWith(OutputCaptureExtension.class)
 @Slow
+@Promise(page = "docs/reference/spring.md#wrong-settings",
+        value = "A setting that is unknown or cannot take effect refuses the start")
 class RefusedSettingsTests {
 
     @TempDir private Path folder;

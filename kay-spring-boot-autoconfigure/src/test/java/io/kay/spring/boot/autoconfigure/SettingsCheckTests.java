@@ -31,11 +31,14 @@ import org.springframework.mock.env.MockEnvironment;
 
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Which settings are refused, which get advice, and which pass. {@link RefusedSettingsTests} has whole starts. */
 @ExtendWith(OutputCaptureExtension.class)
 @Slow
+@Promise(page = "docs/reference/spring.md#wrong-settings",
+        value = "A setting that is unknown or cannot take effect is refused, and a sound one passes")
 class SettingsCheckTests {
 
     private static final List<DeclaredProperty> DECLARED =

@@ -15,12 +15,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Who may open a socket, as seen by raw requests: libraries would not send some of them. */
 @ParameterizedClass
 @EnumSource(Server.class)
 @Slow
+@Promise(page = "docs/browser.md", value = "A page needs its user and origin")
 class BrowserHandshakeTests {
 
     private static BoardApplication application;

@@ -19,10 +19,12 @@ import org.springframework.validation.beanvalidation.LocalValidatorFactoryBean;
 
 import io.kay.Id;
 import io.kay.ballots.Ballot;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** What the gateway allows no page to take. */
 @Slow
+@Promise(page = "docs/browser.md", value = "A page has limits")
 class BrowserLimitsTests {
 
     private static void awaitClosed(TestPage page, int code) {
@@ -60,6 +62,7 @@ class BrowserLimitsTests {
     }
 
     @Test
+    @Promise(page = "docs/reference/api.md", value = "A bound holds for what a page sends, at any depth")
     void aTextBeyondItsBoundIsRefusedAtAnyDepth() {
         try (BoardApplication application =
                 new BoardApplication("kay.packages=io.kay.ballots," + getClass().getPackageName());

@@ -27,10 +27,12 @@ import org.springframework.session.ReactiveMapSessionRepository;
 import org.springframework.session.config.annotation.web.http.EnableSpringHttpSession;
 import org.springframework.session.config.annotation.web.server.EnableSpringWebSession;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A page ends with its HTTP session, whoever stores that and however it ends. */
 @Slow
+@Promise(page = "SECURITY.md#pages", value = "A page is closed at a sign-out")
 class BrowserSessionEndTests {
 
     @EnableSpringHttpSession

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import io.kay.Id;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.gateway.WireRecord;
 
@@ -20,6 +21,7 @@ import io.kay.gateway.WireRecord;
 @ParameterizedClass
 @EnumSource(Server.class)
 @Slow
+@Promise(page = "docs/browser.md", value = "A page sends only what it may")
 class BrowserThreatsTests {
 
     private static final int VIOLATION = 4003;

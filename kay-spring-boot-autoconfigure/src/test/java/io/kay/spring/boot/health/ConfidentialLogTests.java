@@ -19,10 +19,12 @@ import io.kay.city.Road;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.inspect.Inspector;
 
 /** What a handler threw on is named in the log and in the health by its class: its values are masked everywhere. */
 @ExtendWith(OutputCaptureExtension.class)
+@Promise(page = "SECURITY.md#actuator-and-logs", value = "The log shows no values")
 class ConfidentialLogTests {
 
     private final Engine engine = new ActorSystemBuilder().workers(2)

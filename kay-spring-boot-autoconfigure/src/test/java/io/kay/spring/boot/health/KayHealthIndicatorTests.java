@@ -19,8 +19,10 @@ import io.kay.city.Road;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.inspect.Inspector;
 
+@Promise(page = "docs/watching.md", value = "Health is down when kay cannot serve")
 class KayHealthIndicatorTests {
 
     private final Engine engine = new ActorSystemBuilder().workers(2)

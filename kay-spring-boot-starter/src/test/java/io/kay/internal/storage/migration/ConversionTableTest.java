@@ -31,6 +31,7 @@ import io.kay.UnknownMessageException;
 import io.kay.engine.Engine;
 import io.kay.events.stored.EventJson;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.dispatch.RefusalCodecs;
@@ -55,6 +56,8 @@ import io.kay.transaction.Transactions;
  * a whole, so the test calls the converters of rows and messages itself, with one change at a time.
  */
 @Slow
+@Promise(page = "docs/changing-actors.md#change-the-type-of-a-field",
+        value = "A change of a type has one outcome in all places, or a stated reason")
 class ConversionTableTest {
 
     private static final Simulation SIMULATION = Simulation.inOrder();

@@ -25,6 +25,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.HandlerFailedException;
 import io.kay.fixtures.Flood;
 import io.kay.fixtures.Pod;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.inbox.BlockPool;
@@ -40,6 +41,8 @@ import io.kay.link.DomainIdentity;
  * answered through the same stream, nothing is lost, and afterwards as much state fits as before.
  */
 @Slow
+@Promise(page = "docs/on-call.md#an-overload",
+        value = "A flooded stream costs only its callers, nothing is lost, and the memory comes back")
 class FloodedStreamsTest {
 
     private static final long LIMIT = 32 << 20;

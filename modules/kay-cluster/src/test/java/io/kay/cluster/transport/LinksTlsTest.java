@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.kay.fixtures.Certificates;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.link.Channel;
 
@@ -27,6 +28,7 @@ import io.kay.internal.link.Channel;
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Slow
+@Promise(page = "SECURITY.md#links-between-machines", value = "TLS admits only trusted machines")
 class LinksTlsTest {
 
     private static final int MESSAGES = 20_000;

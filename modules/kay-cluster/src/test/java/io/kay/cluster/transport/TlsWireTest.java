@@ -53,7 +53,8 @@ class TlsWireTest {
     void makeCertificates(@TempDir Path directory) throws IOException, InterruptedException {
         Path right = Certificates.selfSigned(directory.resolve("right.p12"), "right", "ip:127.0.0.1");
         context = Certificates.context(List.of(right), right);
-        stranger = Certificates.context(List.of(Certificates.selfSigned(directory.resolve("stranger.p12"), "stranger", "ip:127.0.0.1")), right);
+        stranger = Certificates.context(
+                List.of(Certificates.selfSigned(directory.resolve("stranger.p12"), "stranger", "ip:127.0.0.1")), right);
     }
 
     @BeforeEach

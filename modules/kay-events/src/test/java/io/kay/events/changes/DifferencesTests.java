@@ -10,8 +10,11 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Promise;
 import io.kay.internal.row.StoredElements;
 
+@Promise(page = "docs/reference/state.md#what-an-access-costs",
+        value = "The history reads no more elements of a large collection than its row could hold")
 class DifferencesTests {
 
     private int read;

@@ -16,7 +16,9 @@ import io.kay.events.observe.KayEventsObservationAutoConfiguration;
 import io.kay.events.runtime.Kind;
 import io.kay.events.runtime.Observer;
 import io.kay.events.runtime.Operated;
+import io.kay.fixtures.Promise;
 
+@Promise(page = "docs/events.md#repair-a-stuck-listener", value = "Health is not up when events are stuck")
 class KayEventsHealthTests {
 
     private final FakePart listeners = new FakePart(Kind.LISTENER);

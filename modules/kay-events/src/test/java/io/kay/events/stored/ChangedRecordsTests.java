@@ -26,6 +26,7 @@ import tools.jackson.core.JacksonException;
 import io.kay.SnapshotException;
 import io.kay.annotation.Formerly;
 import io.kay.failure.Refusal;
+import io.kay.fixtures.Promise;
 import io.kay.internal.dispatch.RefusalCodecs;
 import io.kay.internal.message.MessageCodec;
 import io.kay.internal.route.EncodedMessage;
@@ -39,6 +40,8 @@ import io.kay.value.ConvertedBy;
  * One rule holds for a record that an upgrade changes, whether it waits as a message in bytes or as an event in JSON. Each record
  * below is read as each other one by both converters. {@code @Refusal} only gives it a codec.
  */
+@Promise(page = "docs/reference/events.md#changing-an-event",
+        value = "Waiting events are converted exactly or not at all")
 class ChangedRecordsTests {
 
     private static final String REFUSED = "refused";

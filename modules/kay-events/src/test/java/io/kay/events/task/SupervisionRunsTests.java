@@ -8,11 +8,15 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.kay.events.task.SupervisionRun.Seen;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 /** Supervised tasks keep their promises in seeded runs with crashes. */
 @Slow
+@Promise(page = "docs/tasks.md#report-parts-and-cancel",
+        value = "Parts of a task keep their order, and nothing of a cancelled task or an overtaken attempt reaches"
+                + " a handler")
 class SupervisionRunsTests {
 
     @Test

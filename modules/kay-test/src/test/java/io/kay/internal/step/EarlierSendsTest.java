@@ -15,6 +15,7 @@ import io.kay.*;
 import io.kay.annotation.*;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.simulation.CrashingDomains;
 import io.kay.simulation.LossyCalls;
@@ -22,6 +23,7 @@ import io.kay.simulation.Simulation;
 
 /** What was sent to other types comes before the broadcast of a step, in the orders that seeds give on one or two domains. */
 @Slow
+@Promise(page = "docs/steps.md", value = "A step comes after all earlier sends")
 class EarlierSendsTest {
 
     private static final int SEEDS = 6;

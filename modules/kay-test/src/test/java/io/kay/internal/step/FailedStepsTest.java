@@ -22,6 +22,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.simulation.CrashingDomains;
@@ -30,6 +31,7 @@ import io.kay.simulation.Simulation;
 
 /** Steps whose handlers fail, on two simulated domains. */
 @Slow
+@Promise(page = "docs/steps.md", value = "A step fails if a handler has failed")
 class FailedStepsTest {
 
     private static final int AGENTS = 12;

@@ -20,6 +20,7 @@ import io.kay.Id;
 import io.kay.PanickedException;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.internal.step.StepsTest.Node;
 import io.kay.internal.step.StepsTest.Outside;
 import io.kay.simulation.CrashingDomains;
@@ -28,6 +29,7 @@ import io.kay.simulation.Simulation;
 import io.kay.test.ActorTestKit;
 
 /** Steps in the test kit, and between two simulated domains. */
+@Promise(page = "docs/steps.md", value = "A step outlasts a broken link")
 class SimulatedStepsTest {
 
     private static final int NODES = 10;

@@ -8,6 +8,7 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -15,6 +16,8 @@ class StepRunsTest {
 
     @Test
     @Slow
+    @Promise(page = "docs/steps.md",
+            value = "A step ends after all that it has caused, and reaches none of its newborns")
     void noStepEndsEarlyOrReachesItsNewborns() {
         Seeds.of(StepRunsTest.class, 1, 12).forEach(SeededSteps::run);
     }

@@ -21,6 +21,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.plain.Calls;
 import io.kay.reactive.ReactiveActorSystem;
@@ -29,6 +30,9 @@ import io.kay.transaction.Transactions;
 /** Steps on real threads. */
 @Slow
 @Timeout(120)
+@Promise(page = "docs/steps.md",
+        value = "A step ends after all that it has caused, reaches none of its newborns, and fails if a handler has"
+                + " failed")
 class StepsTest {
 
     private static final int NODES = 100;

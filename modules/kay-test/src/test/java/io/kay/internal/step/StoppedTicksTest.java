@@ -19,6 +19,7 @@ import io.kay.*;
 import io.kay.annotation.*;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.tick.Ticker;
 import io.kay.internal.tick.Tickers;
@@ -27,6 +28,7 @@ import io.kay.sim.StepTimer;
 /** A timer of steps at the start and at the stop of its system, on real threads. */
 @Slow
 @Timeout(300)
+@Promise(page = "docs/steps.md", value = "A stop lets the tick of a timer of steps end")
 class StoppedTicksTest {
 
     @ActorType(partitions = 1)

@@ -32,6 +32,7 @@ import io.kay.NamedTimer;
 import io.kay.Question;
 import io.kay.ResumeAction;
 import io.kay.Timer;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.transaction.TestBed.Blank;
 import io.kay.internal.transaction.TestBed.Place;
@@ -45,6 +46,8 @@ import io.kay.test.ActorTestKitBuilder;
 
 /** Calls each public method of kay's entry points in a handler, a callee and a lambda, and looks at what it does. */
 @Slow
+@Promise(page = "kay-engine/src/main/java/io/kay/transaction/package-info.java",
+        value = "Each entry point joins a transaction or changes nothing")
 class EntryPointsTest {
 
     private static final Duration PERIOD = Duration.ofMinutes(1);

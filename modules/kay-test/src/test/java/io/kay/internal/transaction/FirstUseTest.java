@@ -27,6 +27,7 @@ import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.fixtures.Promise;
 import io.kay.internal.extension.CallRecorder;
 import io.kay.internal.extension.EventSink;
 import io.kay.internal.extension.Publisher;
@@ -36,6 +37,7 @@ import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 import io.kay.transaction.Unique;
 
+@Promise(page = "docs/unique-values.md", value = "A first use that is refused or only reads leaves no instance")
 class FirstUseTest {
 
     @ActorType

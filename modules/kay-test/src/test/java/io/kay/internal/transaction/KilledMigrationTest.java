@@ -17,12 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 
 /** Real processes are killed while they migrate, and the next one goes on in the same directory. */
 @Slow
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Promise(page = "docs/migrations.md#use-other-instances",
+        value = "An online migration takes effect once although its processes are killed")
 class KilledMigrationTest {
 
     private static final int KILLS = Effort.count(2, 2);
@@ -59,7 +62,9 @@ class KilledMigrationTest {
         }
         for (int kill = 0; kill < KILLS; kill++) {
             Process child = Jvm.quick("-ea", "-Xmx128m", "-Djava.io.tmpdir=" + directory)
-                    .main(Child.class, state.toString(), String.valueOf(100 + 2 * ITEMS * kill / KILLS)).redirectErrorStream(true).start();
+                    .main(Child.class, state.toString(), String.valueOf(100 + 2 * ITEMS * kill / KILLS))
+                    .redirectErrorStream(true)
+                    .start();
             try {
                 List<String> log = new ArrayList<>();
                 assertThat(child.inputReader(StandardCharsets.UTF_8).lines().peek(log::add).anyMatch("reached"::equals))

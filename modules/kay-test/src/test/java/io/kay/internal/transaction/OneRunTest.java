@@ -23,6 +23,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.OnAlarm;
 import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
+import io.kay.fixtures.Promise;
 import io.kay.plain.Calls;
 import io.kay.query.Query;
 import io.kay.simulation.CrashingDomains;
@@ -34,6 +35,7 @@ import io.kay.transaction.Unique;
 import io.kay.value.GeneratedKey;
 
 /** A handler that only sets unique values runs once, and all that it has done counts or is dropped together. */
+@Promise(page = "docs/unique-values.md", value = "A handler that only sets unique values runs once")
 class OneRunTest {
 
     @SuppressWarnings("kay") // it counts runs

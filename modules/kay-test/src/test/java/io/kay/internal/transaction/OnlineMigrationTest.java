@@ -32,6 +32,7 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
@@ -47,6 +48,8 @@ import io.kay.test.ActorTestKit;
 import io.kay.transaction.Unique;
 
 @Slow
+@Promise(page = "docs/migrations.md#use-other-instances",
+        value = "An online migration waits for the last domain, and takes effect once through crashes")
 class OnlineMigrationTest {
 
     private static final int ITEMS = 4 * Stocks.WAREHOUSES;

@@ -8,17 +8,22 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 class TransactionRunsTest {
 
     @Test
+    @Promise(page = "docs/transactions.md",
+            value = "Transactions are whole and isolated, and unique values keep one owner, through crashes and"
+                    + " upgrades")
     void allAgreesWithASerialReplay() {
         Seeds.of(TransactionRunsTest.class, 1, 8).forEach(TransactionRun::run);
     }
 
     @Test
+    @Promise(page = "docs/queries.md#what-a-query-sees", value = "A query sees each transaction whole")
     void eachQuerySeesTheStateAfterWholeTransactions() {
         Seeds.of(TransactionRunsTest.class, 1, 8).forEach(TransactionRun::runWithQueries);
     }

@@ -26,6 +26,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Formerly;
 import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.index.Explanation;
 import io.kay.internal.reply.Throttled;
@@ -38,6 +39,7 @@ import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
 
 @Slow
+@Promise(page = "docs/unique-values.md", value = "The entries of a former unique rule are purged")
 class UniqueTest {
 
     @ActorType(name = "Member")

@@ -24,9 +24,11 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.CrashImage;
+import io.kay.fixtures.Promise;
 import io.kay.query.Query;
 
 /** A single process makes transactions only if something needs them. */
+@Promise(page = "docs/design.md", value = "A single process makes no transactions until it needs them")
 class WithoutUndoTest {
 
     /** A call that the start cannot see, so that the type keeps its policy and counts as one that never calls. */

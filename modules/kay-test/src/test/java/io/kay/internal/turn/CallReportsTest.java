@@ -23,6 +23,7 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.hidden.Hidden;
 import io.kay.inspect.InstanceWatch;
@@ -34,6 +35,7 @@ import io.kay.transaction.Unique;
 
 /** What watches and traces show of transactions, within a domain and across two. */
 @Slow
+@Promise(page = "docs/watching.md", value = "A watch and a trace show each call of a transaction once")
 class CallReportsTest {
 
     private static final String PIN = "pin-4711";

@@ -28,6 +28,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.inspect.FlowView;
 import io.kay.inspect.HandlersView;
@@ -44,6 +45,7 @@ import io.kay.test.ActorTestKitBuilder;
 
 /** The counters, the flow and the handlers count what the application has sent and called, and each of that once. */
 @Slow
+@Promise(page = "docs/inspector.md#find-an-instance", value = "The inspector counts each call once")
 class CountedCallsTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -24,11 +24,14 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.fixtures.CrashImage;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A pass over many instances gives the only worker to other types, and its own partition waits for its end. */
 @Slow
 @Timeout(120)
+@Promise(page = "docs/broadcasts.md",
+        value = "A long broadcast lets other types in between, and nothing of its own type")
 class LongBroadcastTest {
 
     private static final int GRAINS = 200_000;

@@ -37,6 +37,7 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.inspect.InstanceWatch;
 import io.kay.inspect.WatchedMessage;
@@ -50,6 +51,7 @@ import io.kay.test.ActorTestKit;
  * reason of each difference between two ways. A new capability adds a column.
  */
 @Slow
+@Promise(page = "docs/watching.md", value = "A watch and a trace show each call once, whichever way it takes")
 class WaysAndEndsTest {
 
     enum Way {

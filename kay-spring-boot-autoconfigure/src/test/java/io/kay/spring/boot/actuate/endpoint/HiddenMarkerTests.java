@@ -36,6 +36,7 @@ import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.city.RunningCity;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.repository.KayRepositories;
 import io.kay.spring.boot.autoconfigure.DeadLetterListener;
@@ -44,6 +45,8 @@ import io.kay.spring.boot.autoconfigure.DeadLetterListener;
 @Slow
 @Timeout(300)
 @ExtendWith(OutputCaptureExtension.class)
+@Promise(page = "docs/personal-data.md#hide-a-field",
+        value = "Hidden values appear in no answer of the endpoint and in no log")
 class HiddenMarkerTests {
 
     /** The key that those routes name. */

@@ -45,10 +45,12 @@ import io.kay.city.Explode;
 import io.kay.city.Gate;
 import io.kay.city.RunningCity;
 import io.kay.city.Where;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Slow
+@Promise(page = "SECURITY.md#actuator-and-logs", value = "By default, the endpoint only reads and shows no values")
 class KayEndpointWebTests {
 
     private static final int CARS = 250;

@@ -46,7 +46,9 @@ class LargeExportTests {
     private static void readBack(String webApplicationType) throws Exception {
         Process server = Jvm.quick("-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-Dspring.devtools.restart.enabled=false")
                 .archived()
-                .main(LargeExportTests.class, "kay.packages=io.kay.vault", "logging.level.root=error", "management.endpoint.kay.show-values=always", "spring.main.web-application-type=" + webApplicationType)
+                .main(LargeExportTests.class, "kay.packages=io.kay.vault", "logging.level.root=error",
+                        "management.endpoint.kay.show-values=always",
+                        "spring.main.web-application-type=" + webApplicationType)
                 .redirectErrorStream(true)
                 .start();
         try {

@@ -26,6 +26,7 @@ import io.kay.ActorSystem;
 import io.kay.Id;
 import io.kay.city.RunningCity;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.actuate.repair.Timelines;
 import io.kay.vault.Safe;
@@ -33,6 +34,7 @@ import io.kay.vault.Safe;
 /** Puts a marker into every field, key and message, and looks for it in the answer of every route. */
 @Slow
 @Timeout(300)
+@Promise(page = "SECURITY.md#actuator-and-logs", value = "No route of the endpoint shows values by default")
 class MarkerTests {
 
     private static final String TEXT = "MARKER";

@@ -30,6 +30,7 @@ import io.kay.ActorSystem;
 import io.kay.city.City;
 import io.kay.city.Enter;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.spring.boot.autoconfigure.KayAutoConfiguration;
 import io.kay.spring.boot.autoconfigure.KayClusterAutoConfiguration;
@@ -111,6 +112,7 @@ class ClusterFailuresTests {
     }
 
     @Test
+    @Promise(page = "SECURITY.md#links-between-machines", value = "Without TLS, only a loopback address is allowed")
     void othersCouldConnectWithoutACertificate() {
         fails(runner.withPropertyValues("kay.cluster.host=0.0.0.0"), "Other hosts could connect to 0.0.0.0",
                 "Set kay.cluster.ssl-bundle");

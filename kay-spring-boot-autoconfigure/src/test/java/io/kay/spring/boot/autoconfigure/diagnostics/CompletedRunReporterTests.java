@@ -72,7 +72,9 @@ class CompletedRunReporterTests {
     void aDryRunEndsItsProcessWithStatusZero(@TempDir Path directory) throws Exception {
         Process process = Jvm.quick()
                 .archived()
-                .main(Application.class, "--spring.main.web-application-type=none", "--kay.packages=io.kay.city", "--kay.snapshot.directory=" + directory, "--kay.snapshot.dry-run=true").redirectErrorStream(true)
+                .main(Application.class, "--spring.main.web-application-type=none", "--kay.packages=io.kay.city",
+                        "--kay.snapshot.directory=" + directory, "--kay.snapshot.dry-run=true")
+                .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 

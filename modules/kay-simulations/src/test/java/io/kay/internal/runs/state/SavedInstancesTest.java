@@ -37,6 +37,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.CrashImage;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.runs.state.Models.Cell;
 import io.kay.internal.runs.state.Models.Town;
@@ -50,6 +51,8 @@ import io.kay.value.GeneratedKey;
 
 /** Saves and restores instances in one process. */
 @Slow
+@Promise(page = "docs/simulations.md#stop-and-go-on",
+        value = "Restored instances go on as the saved ones, and what a checkpoint would lose is refused")
 class SavedInstancesTest {
 
     private static final String STORED = "/stored/instances/instances-1.bin";

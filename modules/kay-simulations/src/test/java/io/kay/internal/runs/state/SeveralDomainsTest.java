@@ -29,6 +29,7 @@ import io.kay.cluster.ClusteredSystem;
 import io.kay.cluster.Discovery;
 import io.kay.engine.Engine;
 import io.kay.fixtures.FreePorts;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.engine.DomainParts;
 import io.kay.internal.runs.state.Models.Cell;
@@ -37,6 +38,8 @@ import io.kay.internal.runs.state.Models.Walker;
 
 /** Three machines in this process, with real sockets. They join one by one, so messages by key are passed on. */
 @Slow
+@Promise(page = "docs/simulations.md#stop-and-go-on",
+        value = "The instances of a checkpoint go from one process to several machines and back")
 class SeveralDomainsTest {
 
     private static final List<ClusteredSystem> MACHINES = new ArrayList<>();

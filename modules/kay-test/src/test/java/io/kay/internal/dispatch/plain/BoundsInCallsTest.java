@@ -28,9 +28,11 @@ import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.fixtures.Promise;
 import io.kay.test.ActorTestKit;
 
 /** A {@code @MaxLength} in a call holds although no field of the recipient has a bound. */
+@Promise(page = "docs/reference/api.md", value = "A bound holds in each call, at any depth")
 class BoundsInCallsTest {
 
     public record Tag(@MaxLength(3) Optional<String> text) {}

@@ -28,6 +28,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.query.Query;
 import io.kay.transaction.Transactions;
@@ -35,6 +36,8 @@ import io.kay.transaction.Transactions;
 /** Calls wait for a handler as long as a debugger is attached, and only then. */
 @Slow
 @Timeout(180)
+@Promise(page = "docs/troubleshooting.md#debug-a-handler",
+        value = "Calls, queries and transactions wait under a debugger")
 class BreakpointTest {
 
     private static final Duration TIMEOUT = Duration.ofMillis(200);

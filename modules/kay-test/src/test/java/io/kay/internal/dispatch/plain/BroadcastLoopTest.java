@@ -27,10 +27,12 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.test.ActorTestKit;
 
 /** Handlers that return a fate, read an array, or have a neighbour that calls, run in one loop and still fail one by one. */
 @SuppressWarnings("kay") // a handler changes its argument on purpose
+@Promise(page = "docs/performance.md#stay-in-the-fast-loop", value = "A broadcast undoes each failed handler alone")
 class BroadcastLoopTest {
 
     private static final int COUNT = 600;

@@ -29,6 +29,7 @@ import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.index.Index;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
@@ -47,6 +48,8 @@ import io.kay.simulation.Simulation;
  */
 @Slow
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Promise(page = "docs/reference/state.md#what-an-access-costs",
+        value = "A change of a large collection writes a few kilobytes")
 class ChangeCostTest {
 
     private static final int SIZE = 40_000;

@@ -81,7 +81,9 @@ class CollectionHeapTest {
     @Test
     void packingTakesNoHeapInACallAnUndoneCallOrACallee() throws Exception {
         Process process = Jvm.quick("--enable-native-access=ALL-UNNAMED", "-Xmx24m")
-                .main(SmallHeap.class).redirectErrorStream(true).start();
+                .main(SmallHeap.class)
+                .redirectErrorStream(true)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();

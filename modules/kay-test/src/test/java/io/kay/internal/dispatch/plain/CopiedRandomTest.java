@@ -6,10 +6,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The build fails where random numbers would repeat, as a generator is copied or shared. */
 @Slow
+@Promise(page = "docs/simulations.md#get-the-same-result-each-time",
+        value = "The build fails where a copied or shared generator would repeat its numbers")
 class CopiedRandomTest {
 
     @TempDir private Path directory;

@@ -21,8 +21,10 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 
 /** After each call, a set has only the first of the elements that are equal as they are stored. */
+@Promise(page = "docs/reference/state.md#lists-and-maps", value = "A set has no element twice")
 class DistinctElementsTest {
 
     static class Seat {

@@ -26,12 +26,14 @@ import io.kay.annotation.Key;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
+import io.kay.fixtures.Promise;
 import io.kay.query.Field;
 import io.kay.query.Query;
 import io.kay.test.ActorTestKit;
 
 /** A value of the JDK comes back equal, or is refused. */
 @SuppressWarnings("JavaUtilDate") // users have such fields
+@Promise(page = "docs/values.md", value = "A value of the JDK comes back equal, or the call fails")
 class ExactValuesTest {
 
     private static final Instant NOON = Instant.parse("2027-01-03T12:00:00Z");

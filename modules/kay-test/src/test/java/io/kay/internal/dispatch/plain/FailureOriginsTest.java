@@ -21,10 +21,12 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.HandlerFailedException;
+import io.kay.fixtures.Promise;
 import io.kay.internal.reply.FailureSummary;
 import io.kay.test.ActorTestKit;
 
 /** A failure says where it has come from, wherever the instances live. */
+@Promise(page = "docs/failures.md", value = "A failure has the lines of its callers")
 class FailureOriginsTest {
 
     private static final List<String> WAY = List.of("divide", "settle", "order", "controller");

@@ -9,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The build fails for a final field that was meant for one instance. */
 @Slow
+@Promise(page = "docs/values.md", value = "The build fails for a final field that was meant for one instance")
 class FinalFieldsTest {
 
     @TempDir private Path directory;

@@ -34,6 +34,7 @@ import io.kay.annotation.RequestId;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.transaction.KeyEntry;
 import io.kay.query.Query;
@@ -43,6 +44,9 @@ import io.kay.transaction.Unique;
 import io.kay.value.GeneratedKey;
 
 /** kay chooses keys for threads, transactions and handlers. {@code TicketPodsTests} kills processes meanwhile. */
+@Promise(page = "docs/keys.md",
+        value = "No key is generated twice, also after an import or a death, and a repeated request gets the same"
+                + " one")
 class GeneratedKeysTest {
 
     @ActorType

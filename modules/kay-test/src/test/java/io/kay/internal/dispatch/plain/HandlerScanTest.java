@@ -19,11 +19,14 @@ import io.kay.Message;
 import io.kay.World;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Receive;
+import io.kay.fixtures.Promise;
 import io.kay.internal.dispatch.ActorTypeDefinition;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** The scans prove that a handler only reads its message or calls nobody, and otherwise say what they have found. */
 @SuppressWarnings({"ArrayRecordComponent", "UnusedVariable", "kay"}) // the handlers are only scanned
+@Promise(page = "docs/performance.md#stay-in-the-fast-loop",
+        value = "A broadcast shares a message only if nobody can change it")
 class HandlerScanTest {
 
     public record Point(int x, int y) {}

@@ -22,6 +22,7 @@ import io.kay.Panic;
 import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.hidden.Hidden;
 import io.kay.internal.guard.Text;
 import io.kay.internal.row.redact.SqlValues;
@@ -29,6 +30,8 @@ import io.kay.test.ActorTestKit;
 import io.kay.value.ConvertedBy;
 
 /** A mark hides its value inside classes, collections, absent values and converted values. */
+@Promise(page = "docs/personal-data.md#hide-a-field",
+        value = "Hidden values appear nowhere, also if they lie inside other values")
 class HiddenPartsTest {
 
     interface HasCode {

@@ -19,11 +19,13 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.RequestId;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.plain.AnswersLater;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** A public method with {@link AnswersLater} leaves its answer to another handler. */
+@Promise(page = "docs/plain-classes.md#answer-later", value = "A plain method can answer later")
 class LateAnswersTest {
 
     @ActorType

@@ -30,8 +30,12 @@ public final class LoopRun {
 
     static void inProcess(long seed, Path directory) throws Exception {
         assertThat(Compiler.JAVAC.compile(directory, List.of(), RandomLoops.source(seed))).isEmpty();
-        Process process = Jvm.quick("--enable-native-access=ALL-UNNAMED", "-Xms64m", "-Xmx64m", "-Xmn1m", "-XX:MaxDirectMemorySize=1g")
-                .main(LoopRun.class, String.valueOf(seed), directory.toString()).redirectErrorStream(true).start();
+        Process process = Jvm
+                .quick("--enable-native-access=ALL-UNNAMED", "-Xms64m", "-Xmx64m", "-Xmn1m",
+                        "-XX:MaxDirectMemorySize=1g")
+                .main(LoopRun.class, String.valueOf(seed), directory.toString())
+                .redirectErrorStream(true)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The build fails where a copy or a reference is taken for the object itself. */
@@ -48,6 +49,8 @@ class LostChangesTest {
     }
 
     @Test
+    @Promise(page = "docs/differences.md#the-build-or-the-start-fails",
+            value = "The build fails where a reference is taken for a loaded entity")
     void aReferenceThatIsTakenForALoadedEntity() throws IOException {
         Path spring = directory.resolve("spring");
         Compiler.JAVAC.compile(spring, List.of(),

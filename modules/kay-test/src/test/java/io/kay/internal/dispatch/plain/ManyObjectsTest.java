@@ -24,6 +24,7 @@ import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.extension.CallRecorder;
@@ -33,6 +34,8 @@ import io.kay.internal.guard.DiagnosticCommands;
 
 /** A call keeps the mutable objects that it gets, and is refused before it fills the heap. */
 @Slow
+@Promise(page = "docs/reference/state.md#what-an-access-costs",
+        value = "Large collections are read, returned and cleared in a small heap, or the call is refused")
 class ManyObjectsTest {
 
     /** As objects, so many cards do not fit into the heap of the test's process, and the names fit only once. */
@@ -148,8 +151,12 @@ class ManyObjectsTest {
 
     @Test
     void readingReturningAndClearingWorkOrAreRefusedInASmallHeap() throws Exception {
-        Process process = Jvm.quick("--enable-native-access=ALL-UNNAMED", "-Xmx48m", "-XX:MaxDirectMemorySize=1g", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisableExplicitGC")
-                .main(SmallHeap.class).redirectErrorStream(true).start();
+        Process process = Jvm
+                .quick("--enable-native-access=ALL-UNNAMED", "-Xmx48m", "-XX:MaxDirectMemorySize=1g",
+                        "-XX:+ExitOnOutOfMemoryError", "-XX:+DisableExplicitGC")
+                .main(SmallHeap.class)
+                .redirectErrorStream(true)
+                .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(said).isZero();

@@ -16,10 +16,13 @@ import io.kay.Actors;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A change of a migration's parameter is lost, so the compiler warns of it and the start refuses it. */
 @Slow
+@Promise(page = "kay-engine/src/main/java/io/kay/migration/package-info.java",
+        value = "A migration that would lose a change of its parameter is refused")
 class MigrationParametersTest {
 
     private static final List<String> LOST = List.of(

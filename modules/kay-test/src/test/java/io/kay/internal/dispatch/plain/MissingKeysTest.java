@@ -24,12 +24,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.test.ActorTestKit;
 import io.kay.test.ActorTestKitBuilder;
 
 /** Under the policy undo, a message to a key that nobody has is not lost. */
 @Slow
+@Promise(page = "docs/failures.md#parked-messages", value = "A message to a key that nobody has is parked")
 class MissingKeysTest {
 
     @ActorType

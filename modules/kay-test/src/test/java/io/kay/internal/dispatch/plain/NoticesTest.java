@@ -15,9 +15,11 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Receive;
 import io.kay.domain.DomainListener;
 import io.kay.domain.DomainListener.DomainGone;
+import io.kay.fixtures.Promise;
 import io.kay.test.ActorTestKit;
 
 /** A public method whose only parameter is a message of one of its class's traits handles that message. */
+@Promise(page = "docs/plain-classes.md#take-kays-notices", value = "A plain method can take kay's notices")
 class NoticesTest {
 
     @ActorTrait

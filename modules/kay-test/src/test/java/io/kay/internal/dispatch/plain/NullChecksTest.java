@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The build fails where null would give a wrong result, and warns where it would only fail a call. */
 @Slow
+@Promise(page = "docs/values.md", value = "The build fails where null would give a wrong result")
 class NullChecksTest {
 
     @TempDir private Path directory;

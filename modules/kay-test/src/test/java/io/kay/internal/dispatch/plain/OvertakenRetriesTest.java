@@ -24,6 +24,7 @@ import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
 import io.kay.failure.OnFailure;
 import io.kay.fixtures.Effort;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.parking.ParkedMessage;
 import io.kay.test.ActorTestKit;
@@ -31,6 +32,8 @@ import io.kay.test.ActorTestKitBuilder;
 
 /** No automatic retry of a parked message overwrites what a later call has done. */
 @Slow
+@Promise(page = "docs/failures.md#parked-messages",
+        value = "No automatic retry of a parked message overwrites what a later call has done")
 class OvertakenRetriesTest {
 
     /** Knows all streets but those that the test has taken away. */

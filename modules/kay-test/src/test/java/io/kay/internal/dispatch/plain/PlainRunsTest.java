@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import io.kay.fixtures.Effort;
 import io.kay.fixtures.FaultyClasses;
 import io.kay.fixtures.FaultyClasses.Change;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
@@ -30,6 +31,7 @@ class PlainRunsTest {
     /** The seeds take turns between the compilers. With {@code -Dtest.effort=2}, each seed gets both. */
     @ParameterizedTest
     @EnumSource
+    @Promise(page = "docs/plain-classes.md", value = "A plain class behaves as an ordinary object")
     void randomHandlersBehaveAsOnOrdinaryObjects(Compiler compiler) {
         int stride = Effort.stride(2, 2);
         Seeds.of(PlainRunsTest.class, 1, 1).filter(seed -> (seed + compiler.ordinal()) % stride == 0).forEach(seed -> {

@@ -31,11 +31,14 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.plain.Calls;
 import io.kay.subscription.Subscriptions;
 import io.kay.value.GeneratedKey;
 
 /** Each lambda reaches kay through a parameter or a collection, where the processor does not see it. */
+@Promise(page = "docs/broadcasts.md#a-lambda-names-one-call",
+        value = "A lambda that the build cannot see means what it says, or is refused when it is used")
 class RecordedLambdasTest {
 
     private static final String USES_ENERGY = "The lambda uses the result of Sheep.energy;";

@@ -29,10 +29,12 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.sim.SeededRandom;
 
 /** A generator gives one sequence for a seed, and a field that holds one is state like any other. */
+@Promise(page = "docs/simulations.md#get-the-same-result-each-time", value = "The numbers of a seed never change")
 class SeededRandomTest {
 
     @ActorType

@@ -19,10 +19,12 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** Once the JIT has compiled a handler, its sends by lambda make no objects. */
 @Slow
+@Promise(page = "docs/performance.md#send-cheaply", value = "A send by lambda makes no object")
 class SendGarbageTest {
 
     private static final int SENDERS = 20_000;

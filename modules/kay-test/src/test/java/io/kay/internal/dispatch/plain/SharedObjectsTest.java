@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** The build fails where one object goes into two places of the state, and not where it moves or is copied. */
 @Slow
+@Promise(page = "docs/values.md", value = "The build fails where one mutable object goes into two places of the state")
 class SharedObjectsTest {
 
     private static final String GAME = """

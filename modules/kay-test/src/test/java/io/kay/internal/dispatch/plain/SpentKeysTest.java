@@ -24,12 +24,15 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.Promise;
 import io.kay.internal.memory.SpentKeys;
 import io.kay.internal.storage.file.Disk;
 import io.kay.test.ActorTestKit;
 import io.kay.value.GeneratedKey;
 
 /** kay generates no key that an instance has had. {@code RestoredKeysTest} shows that on PostgreSQL, and for pods. */
+@Promise(page = "docs/keys.md",
+        value = "No key that an instance has had is generated, also after a death or going back")
 class SpentKeysTest {
 
     @ActorType

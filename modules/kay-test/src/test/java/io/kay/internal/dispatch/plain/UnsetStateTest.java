@@ -9,11 +9,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 
 /** The build fails for state that can be read before it has a value. */
 @Slow
+@Promise(page = "docs/values.md", value = "The build fails for state that can be read before it has a value")
 class UnsetStateTest {
 
     @TempDir private Path directory;

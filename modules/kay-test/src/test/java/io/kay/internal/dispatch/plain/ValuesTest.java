@@ -44,11 +44,13 @@ import io.kay.annotation.RequestId;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
 import io.kay.failure.FailurePolicy;
+import io.kay.fixtures.Promise;
 import io.kay.reactive.ReactiveActorSystem;
 import io.kay.test.ActorTestKit;
 import io.kay.value.ConvertedBy;
 
 /** Absent values, the JDK's classes, ordinary classes and mutable values behave in an actor as they do in an object. */
+@Promise(page = "docs/values.md", value = "Null and mutable values behave in an actor as in an object")
 class ValuesTest {
 
     enum Role { ADMIN, GUEST, AUDITOR }

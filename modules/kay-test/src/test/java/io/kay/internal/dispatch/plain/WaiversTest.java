@@ -9,10 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
 /** A waiver holds for the one member on which it stands. */
 @Slow
+@Promise(page = "docs/troubleshooting.md#at-compile-time", value = "A waiver holds for one member only")
 class WaiversTest {
 
     private static final String WAIVER = "@SuppressWarnings(\"kay\") ";

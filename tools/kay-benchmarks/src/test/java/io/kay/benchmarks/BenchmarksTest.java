@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import io.kay.benchmarks.collections.CollectionTable;
 import io.kay.benchmarks.events.EventTable;
 import io.kay.benchmarks.harness.Case;
+import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
@@ -38,6 +45,8 @@ import io.kay.benchmarks.subscriptions.SubscriptionTable;
 import io.kay.benchmarks.transactions.SumTable;
 import io.kay.benchmarks.transactions.TransactionTable;
 import io.kay.benchmarks.viewers.ViewerTable;
+import io.kay.fixtures.Effort;
+import io.kay.fixtures.Seeds;
 import io.kay.fixtures.Slow;
 
 /** Cases wait for other processes, and no interrupt ends the reading of a pipe. So each runs on a thread that can be left behind. */
@@ -45,26 +54,62 @@ import io.kay.fixtures.Slow;
 @Slow
 class BenchmarksTest {
 
+    /**
+     * The tables that start Spring applications, pods or PostgreSQL, whose starts cost the same at any size. The seed picks
+     * one of these groups, which take about equal CPU.
+     */
+    private static final List<Set<String>> COSTLY = List.of(
+            Set.of("events", "lookups", "transfers"),
+            Set.of("jpa", "jpa, full", "jpa, latency"),
+            Set.of("browser"),
+            Set.of("browser-ask", "imports", "migrations"),
+            Set.of("rollout"),
+            Set.of("history", "pods", "takeover"),
+            Set.of("subscriptions", "sums", "transactions"));
+
+    /** Smaller counts than the tiny one, where each unit is a source to compile or goes to a hundred pages. */
+    private static final Map<String, Integer> COUNTS = Map.of("compile, 3,600 messages", 24, "browser, 100 pages", 4);
+
+    /** A side lives for seconds, and would spend most of its CPU on optimising code that it hardly runs again. */
+    @BeforeAll
+    static void startJvmsCheaply() {
+        System.setProperty(Forks.EXTRA_FLAGS, "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    }
+
+    @AfterAll
+    static void startJvmsAsUsual() {
+        System.clearProperty(Forks.EXTRA_FLAGS);
+    }
+
+    /** Cases that differ only in their size are the same at the tiny one, so the first stands for them. */
     static Stream<Arguments> cases() {
-        return Benchmarks.forked()
-                .stream()
-                .flatMap(table -> table.cases()
-                        .stream()
-                        .map(one -> Arguments.of(Named.of(table.name(), table), one.name())));
+        return Benchmarks.forked().stream().flatMap(table -> {
+            Set<Case> seen = new HashSet<>();
+            return table.cases()
+                    .stream()
+                    .filter(one -> seen.add(new Case("", one.scale().tiny(), one.sides())))
+                    .map(one -> Arguments.of(Named.of(table.name(), table), one.name()));
+        });
     }
 
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("cases")
     void allSidesOfACaseDoTheSameWorkAndMeasureAllOfTheTable(Table table, String caseName) throws Exception {
         Case one = table.named(caseName);
-        Scale scale = one.scale().tiny();
-        assumeThat(one.sides().getFirst().scenario().missing()).as("what the first side needs").isEmpty();
-        Outcome first = one.sides().getFirst().scenario().run(scale);
+        Scale tiny = one.scale().tiny();
+        Scale scale = tiny.withCount(COUNTS.getOrDefault(table.name() + ", " + caseName, tiny.count()));
+        OptionalInt group = group(table.name());
+        group.ifPresent(BenchmarksTest::assumePicked);
+        Side firstSide = one.sides().getFirst();
+        assumeThat(firstSide.scenario().missing()).as("what the first side needs").isEmpty();
+        Outcome first = firstSide.scenario().run(scale);
+        // A side that has no other to agree with must agree with itself, as its forks do.
+        boolean again = one.sides().size() == 1 && group.isEmpty();
         Map<Boolean, List<Side>> sides =
                 one.sides().stream().collect(Collectors.partitioningBy(side -> side.scenario().missing().isEmpty()));
 
         for (Side side : sides.get(true)) {
-            Outcome outcome = side.scenario().run(scale);
+            Outcome outcome = side.equals(firstSide) && !again ? first : side.scenario().run(scale);
 
             assertThat(outcome.work()).as("work of %s", side.name()).isEqualTo(first.work()).isNotZero();
             assertThat(outcome.figures().keySet()).as("figures of %s", side.name())
@@ -89,7 +134,7 @@ class BenchmarksTest {
 
     @Test
     void podsAreMeasuredInEachCaseAndAllBalancesMatch() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("pods");
 
         String section = PodTable.measure(List.of("--count=256", "--rounds=2", "--warmups=1", "--repeats=1"));
 
@@ -100,7 +145,7 @@ class BenchmarksTest {
 
     @Test
     void theServiceIsMeasuredOnKayAndOnJpaAndAllAnswersAreRight() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("jpa");
 
         assertThat(JpaTable.measure(List.of("--count=256", "--rounds=20", "--warmups=1", "--repeats=1")))
                 .contains("| half updates, 1 connection | kay |", "| 5 % updates, 8 connections | JPA |",
@@ -111,7 +156,7 @@ class BenchmarksTest {
 
     @Test
     void theLatencyOfTheServiceIsMeasuredWithoutErrors(@TempDir Path directory) throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("jpa, latency");
         Path plot = directory.resolve("delays.svg");
 
         assertThat(JpaTable.measure(List.of("--case=latency", "--side=^kay$", "--seconds=1", "--count=256",
@@ -122,7 +167,7 @@ class BenchmarksTest {
 
     @Test
     void theServiceHasAllItsChangesAfterTheFullLoadAndTwoKills() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("jpa, full");
 
         assertThat(JpaTable.measure(List.of("--case=full", "--side=^kay$", "--seconds=1", "--count=256", "--rounds=20",
                 "--warmups=1"))).containsPattern("\\| kay( \\| [\\d,.]+){12} \\|");
@@ -130,7 +175,7 @@ class BenchmarksTest {
 
     @Test
     void eventsAreMeasuredOnEachSideAndAllRowsMatch() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("events");
 
         String section = EventTable.measure(List.of("--count=256", "--rounds=20", "--warmups=1", "--repeats=1"));
 
@@ -141,7 +186,7 @@ class BenchmarksTest {
 
     @Test
     void lookupsAreMeasuredOnEachSideAndFindTheirCustomers() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("lookups");
 
         String section = LookupTable.measure(List.of("--count=256", "--rounds=20", "--warmups=1", "--repeats=1"));
 
@@ -152,7 +197,7 @@ class BenchmarksTest {
 
     @Test
     void transactionsAreMeasuredOnEachSideAndAllBalancesMatch() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("transactions");
 
         String section = TransactionTable.measure(List.of("--count=512", "--rounds=20", "--warmups=1", "--repeats=1"));
 
@@ -163,7 +208,7 @@ class BenchmarksTest {
 
     @Test
     void sumsBesideTransfersAreExactInOneDomainAndOnAPod() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("sums");
 
         String section = SumTable.measure(List.of("--count=512", "--rounds=200", "--warmups=1", "--repeats=1"));
 
@@ -173,7 +218,7 @@ class BenchmarksTest {
 
     @Test
     void subscriptionsAreMeasuredOnEachSideAndAllLinesArriveInOrder() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("subscriptions");
 
         assertThat(SubscriptionTable.measure(List.of("--count=64", "--rounds=20", "--warmups=1", "--repeats=1")))
                 .contains("| one room, 400 lines/s | kay, 8 domains |", "| many rooms, 200 lines/s | NOTIFY |",
@@ -188,10 +233,24 @@ class BenchmarksTest {
 
     @Test
     void importsAreMeasuredOnEachSideAndAllRowsArrive() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("imports");
 
         assertThat(ImportTable.measure(List.of("--count=256"))).contains("| PostgreSQL, COPY | 2,560 |",
                 "| kay, keyed, in PostgreSQL | 256 |", "| kay, unkeyed, in a directory | 2,560 |");
+    }
+
+    private static OptionalInt group(String table) {
+        return IntStream.range(0, COSTLY.size()).filter(group -> COSTLY.get(group).contains(table)).findFirst();
+    }
+
+    /** Consecutive digits have consecutive hash codes, so each seed picks exactly one group. */
+    private static void assumePicked(int group) {
+        Seeds.assumePicked(Effort.stride(COSTLY.size(), COSTLY.size()), Integer.toString(group));
+    }
+
+    private static void assumePostgresAndPicked(String table) {
+        assumeThat(PodTable.missing()).isEmpty();
+        assumePicked(group(table).orElseThrow());
     }
 
     private static List<String> metrics(Table table) {
@@ -200,7 +259,7 @@ class BenchmarksTest {
 
     @Test
     void theHistoryIsMeasuredAndHasAllItsRows() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("history");
 
         assertThat(HistoryCost.measure(List.of("--count=256", "--rounds=20", "--warmups=1", "--repeats=1")))
                 .contains("| kay | yes |", "| Hibernate | no |")
@@ -216,7 +275,7 @@ class BenchmarksTest {
 
     @Test
     void migrationsAreMeasuredAndReachEachInstance() throws Exception {
-        assumeThat(PodTable.missing()).isEmpty();
+        assumePostgresAndPicked("migrations");
 
         assertThat(MigrationRate.measure(List.of("--count=100"))).contains("| 1,000 |", "is away", "`UPDATE`");
     }

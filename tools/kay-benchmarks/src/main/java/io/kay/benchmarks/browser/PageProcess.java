@@ -2,7 +2,6 @@ package io.kay.benchmarks.browser;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -26,9 +25,8 @@ final class PageProcess implements AutoCloseable {
      * @param numbers those of the command
      */
     static PageProcess start(PushServer server, Protocol protocol, String command, int... numbers) throws IOException {
-        List<String> line = new ArrayList<>(List.of(Forks.java(), "-Xmx512m", "-cp",
-                System.getProperty("java.class.path"), Pages.class.getName(), command, protocol.name(),
-                Integer.toString(server.port()), server.asked()));
+        List<String> line = Forks.command("-Xmx512m", "-cp", System.getProperty("java.class.path"),
+                Pages.class.getName(), command, protocol.name(), Integer.toString(server.port()), server.asked());
         Arrays.stream(numbers).mapToObj(Integer::toString).forEach(line::add);
         return new PageProcess(new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT).start());
     }

@@ -8,9 +8,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs one side in a JVM of its own. The child prints its outcome as lines that begin with {@link #MARK}. */
 public final class Forks {
+
+    /**
+     * The system property with flags, separated by blanks, for each JVM that this process starts for a table. Tests set
+     * it, as their JVMs end before an optimising compiler pays.
+     */
+    public static final String EXTRA_FLAGS = "benchmark.extra-flags";
 
     private static final String MARK = "outcome:";
     private static final String WORK = "work";
@@ -42,13 +49,23 @@ public final class Forks {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
+    /** The command that starts a JVM with the {@link #EXTRA_FLAGS} and these arguments. More can be added to it. */
+    public static List<String> command(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(java()));
+        Stream.of(System.getProperty(EXTRA_FLAGS, "").split(" ", -1))
+                .filter(flag -> !flag.isEmpty())
+                .forEach(command::add);
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
     /**
      * Runs a side and waits for it.
      *
      * @throws IllegalStateException if it fails
      */
     public Outcome run(Table table, Case one, Side side, Scale scale) throws InterruptedException {
-        List<String> command = new ArrayList<>(List.of(java()));
+        List<String> command = command();
         command.addAll(table.jvmFlags());
         command.addAll(side.jvmFlags());
         command.addAll(List.of("-cp", classPath, mainClass, "--fork", table.name(),

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -40,7 +39,7 @@ public class ResidentJvm implements AutoCloseable {
      * @param mainClass calls {@link #serve}
      */
     public ResidentJvm(Class<?> mainClass, String classPath, List<String> flags) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Forks.java()));
+        List<String> command = Forks.command();
         command.addAll(FLAGS);
         command.addAll(flags);
         command.addAll(List.of("-cp", classPath, mainClass.getName()));

@@ -11,14 +11,29 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
+import org.jspecify.annotations.Nullable;
+
 /** A certificate for the loopback interface, which both machines show and trust. The JDK's keytool makes it. */
 public record Certificate(Path file) implements AutoCloseable {
 
     static final String PASSWORD = "changeit";
 
-    /** A new one, in a file of its own. */
-    public static Certificate create() throws IOException, InterruptedException {
+    /** Made once in a JVM, as keytool takes seconds. */
+    private static byte @Nullable [] keyStore;
+
+    /** This JVM's certificate, in a file of its own. */
+    public static synchronized Certificate create() throws IOException, InterruptedException {
         Path file = Files.createTempDirectory("kay-benchmarks").resolve("machine.p12");
+        if (keyStore == null) {
+            generate(file);
+            keyStore = Files.readAllBytes(file);
+        } else {
+            Files.write(file, keyStore);
+        }
+        return new Certificate(file);
+    }
+
+    private static void generate(Path file) throws IOException, InterruptedException {
         int status = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair", "-alias", "machine", "-keyalg", "EC", "-dname", "CN=machine", "-ext",
                 "san=dns:localhost,ip:127.0.0.1", "-keystore", file.toString(), "-storepass", PASSWORD)
@@ -29,7 +44,6 @@ public record Certificate(Path file) implements AutoCloseable {
         if (status != 0) {
             throw new IllegalStateException("keytool ended with status " + status);
         }
-        return new Certificate(file);
     }
 
     /** Shows it and trusts it. */

@@ -46,7 +46,7 @@ final class Restarted {
     }
 
     private static String start(Path directory, long id) throws IOException, InterruptedException {
-        return Forks.restart(List.of(Forks.java(), "-Xmx512m", "-cp",
+        return Forks.restart(Forks.command("-Xmx512m", "-cp",
                 System.getProperty("java.class.path"), Restarted.class.getName(), directory.toString(),
                 Long.toString(id)));
     }

@@ -16,10 +16,9 @@ final class ThreePods implements AutoCloseable {
 
     ThreePods(Site site) throws IOException {
         for (String name : List.of("first", "second")) {
-            Process process = new ProcessBuilder(Forks.java(), "-Xmx512m", "-cp", System.getProperty("java.class.path"),
-                    ThreePods.class.getName(), name, site.database.url(), site.directory.toString())
-                    .redirectError(ProcessBuilder.Redirect.INHERIT)
-                    .start();
+            List<String> command = Forks.command("-Xmx512m", "-cp", System.getProperty("java.class.path"),
+                    ThreePods.class.getName(), name, site.database.url(), site.directory.toString());
+            Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
             processes.add(process);
             if (process.getInputStream().read() < 0) {
                 throw new IllegalStateException("The pod " + name + " has not started");

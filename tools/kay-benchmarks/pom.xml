@@ -22,8 +22,6 @@
         <maven.install.skip>true</maven.install.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
-        <!-- With all of the JIT: these tests compute for minutes. -->
-        <argLine/>
 
         <artemis-odb.version>2.3.0</artemis-odb.version>
         <commons-math3.version>3.6.1</commons-math3.version>

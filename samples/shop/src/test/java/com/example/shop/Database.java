@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Collectors;
 
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
-/** A primary and its synchronous standby. Both are copies of a container's server, which cannot be restarted. */
+/** PostgreSQL in a container. */
 final class Database implements AutoCloseable {
 
     private final PostgreSQLContainer container = new PostgreSQLContainer("postgres:17");
+    private List<Integer> ports = List.of(5432);
 
-    void start() throws IOException, InterruptedException {
+    void start() {
+        container.setPortBindings(List.of("127.0.0.1::5432"));
+        container.start();
+    }
+
+    /** A primary and its synchronous standby. Both are copies of the container's server, which cannot be restarted. */
+    void startWithStandby() throws IOException, InterruptedException {
+        ports = List.of(5433, 5434);
         container.addExposedPorts(5433, 5434);
         container.setPortBindings(List.of("127.0.0.1::5432", "127.0.0.1::5433", "127.0.0.1::5434"));
         container.start();
@@ -25,8 +34,9 @@ final class Database implements AutoCloseable {
     }
 
     String url() {
-        return "jdbc:postgresql://127.0.0.1:%d,127.0.0.1:%d/test?targetServerType=primary"
-                .formatted(container.getMappedPort(5433), container.getMappedPort(5434));
+        return ports.stream()
+                .map(port -> "127.0.0.1:" + container.getMappedPort(port))
+                .collect(Collectors.joining(",", "jdbc:postgresql://", "/test?targetServerType=primary"));
     }
 
     void startPrimary() throws IOException, InterruptedException {

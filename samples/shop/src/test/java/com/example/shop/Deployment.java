@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import static com.example.shop.ShopProcess.EVENTUALLY;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -27,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import com.example.shop.ShopProcess.Outcome;
+import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,6 +39,9 @@ final class Deployment implements Shop, AutoCloseable {
 
     /** An image, and the settings that its pods get: options, or else variables of the environment. */
     private record Template(String classPath, List<String> settings) {}
+
+    /** A pod logs this shortly before it joins the others. */
+    private static final String BOOTED = "The inspector is at";
 
     /** The requests of customers, with their repetitions. */
     final AtomicInteger attempts = new AtomicInteger();
@@ -51,6 +56,7 @@ final class Deployment implements Shop, AutoCloseable {
     private final Map<String, Template> templates = new HashMap<>();
     private Template template = new Template(System.getProperty("java.class.path"), List.of());
     private int turn;
+    private volatile boolean booting;
 
     Deployment(Path folder, String database) throws IOException {
         this.folder = folder;
@@ -88,11 +94,15 @@ final class Deployment implements Shop, AutoCloseable {
     }
 
     private void admit(Pod pod) {
-        EVENTUALLY.ignoreExceptionsInstanceOf(IOException.class)
+        ConditionFactory probing = EVENTUALLY.pollInterval(Duration.ofMillis(200));
+        probing.until(() -> !pod.process.isAlive() || Files.readString(pod.log, ISO_8859_1).contains(BOOTED));
+        booting = false;
+        probing.ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> !pod.process.isAlive() || actuator(pod, "health/readiness").status() == 200);
         synchronized (this) {
             if (pod.process.isAlive()) {
                 serving.add(pod);
+                Jvm.serves(pod.process);
             }
         }
     }
@@ -115,6 +125,7 @@ final class Deployment implements Shop, AutoCloseable {
     }
 
     private Pod start(String name, int number) throws IOException {
+        booting = true;
         String address = "127.0.0." + number;
         String host = address.replace('.', '-') + ".shop.pod.cluster.local";
         Files.writeString(folder.resolve("hosts"), address + " " + host + "\n", StandardOpenOption.APPEND);
@@ -129,11 +140,10 @@ final class Deployment implements Shop, AutoCloseable {
         Path log = folder.resolve("shop-" + number + ".log");
         Template own = templates.computeIfAbsent(name, _ -> template);
         String bundle = "--spring.ssl.bundle.pem.pods.";
-        ProcessBuilder java = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-Djava.io.tmpdir=" + disk,
+        List<String> options = List.of("-Xmx256m", "-Djava.io.tmpdir=" + disk,
                 "-Dshop.hold=5s", // a system property, so that a setting can override it
-                "-Djdk.net.hosts.file=" + folder.resolve("hosts"), "-cp", own.classPath,
-                ShopApplication.class.getName(), "--spring.profiles.active=pods,kubernetes",
+                "-Djdk.net.hosts.file=" + folder.resolve("hosts"));
+        List<String> arguments = new ArrayList<>(List.of("--spring.profiles.active=pods,kubernetes",
                 "--spring.datasource.url=" + database + "&options=-c%20shop.pod=" + name, // a view can tell who asks
                 "--spring.datasource.username=test", "--spring.datasource.password=test",
                 "--server.address=" + address, "--server.port=" + http,
@@ -142,17 +152,23 @@ final class Deployment implements Shop, AutoCloseable {
                 bundle + "keystore.certificate=" + folder.resolve("tls.crt"),
                 bundle + "keystore.private-key=" + folder.resolve("tls.key"),
                 bundle + "truststore.certificate=" + folder.resolve("ca.crt"),
-                "--kay.snapshot.interval=" + (number % 3 == 0 ? "5s" : "1h"));
+                "--kay.snapshot.interval=" + (number % 3 == 0 ? "5s" : "1h")));
+        Map<String, String> environment = new HashMap<>();
         for (String setting : own.settings) {
             if (setting.startsWith("--")) {
-                java.command().add(setting);
+                arguments.add(setting);
             } else {
-                java.environment().put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
+                environment.put(setting.split("=", 2)[0], setting.split("=", 2)[1]);
             }
         }
-        return new Pod(name,
-                java.directory(disk.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
-                "http://" + address + ":" + http, log, new AtomicInteger());
+        Process process = Jvm.startShop(own.classPath, options, arguments, log,
+                java -> java.directory(disk.toFile()).environment().putAll(environment));
+        return new Pod(name, process, "http://" + address + ":" + http, log, new AtomicInteger());
+    }
+
+    @Override
+    public boolean isBooting() {
+        return booting;
     }
 
     /** The oldest first. */

@@ -41,7 +41,7 @@ class PodsTests {
     void nothingAcknowledgedIsLostDoubledOrContradicted(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
             throws Exception {
         assumeTrue(DockerClientFactory.instance().isDockerAvailable(), "needs Docker");
-        database.start();
+        database.startWithStandby();
         shop = new Deployment(folder, database.url());
         shop.add(1);
         trade = new Trade(shop);

@@ -84,14 +84,10 @@ final class ShopProcess implements Shop, AutoCloseable {
     }
 
     private void launch(String classPath, String... settings) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-                "-cp", classPath,
-                ShopApplication.class.getName(), "--server.port=0", "--server.address=127.0.0.1",
+        List<String> arguments = new ArrayList<>(List.of("--server.port=0", "--server.address=127.0.0.1",
                 "--kay.snapshot.directory=" + folder.resolve("data")));
-        command.addAll(List.of(settings));
-        Path log = folder.resolve("shop.log");
-        process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        arguments.addAll(List.of(settings));
+        process = Jvm.startShop(classPath, List.of(), arguments, folder.resolve("shop.log"), _ -> {});
     }
 
     void startFrom(String classPath, String... settings) throws IOException {
@@ -103,6 +99,7 @@ final class ShopProcess implements Shop, AutoCloseable {
             Matcher port = PORT.matcher(log());
             return port.find() ? "http://127.0.0.1:" + port.group(1) : null;
         }, Objects::nonNull);
+        Jvm.serves(process);
     }
 
     void kill() {

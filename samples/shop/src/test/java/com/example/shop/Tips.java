@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 import com.example.shop.Deployment.Pod;
@@ -18,8 +17,9 @@ import com.example.shop.ShopProcess.Outcome;
 /** Sends the second version's new message to products in all domains, and so fills its new field. */
 final class Tips implements AutoCloseable {
 
+    private static final String PREFIX = "tipped-";
     private static final int PRODUCTS = 24;
-    private static final long PAUSE_NANOS = 500_000_000 + Long.getLong("shop.pause-millis", 0) * 1_000_000;
+    private static final long PAUSE_MILLIS = 500 + Long.getLong("shop.pause-millis", 500);
 
     /** A tip has no request id, so one that may take effect is not repeated. */
     private record Jar(String sku, AtomicInteger acknowledged, AtomicInteger inDoubt) {}
@@ -29,7 +29,7 @@ final class Tips implements AutoCloseable {
     private final Set<Pod> withoutRoute = ConcurrentHashMap.newKeySet();
     private final AtomicInteger refused = new AtomicInteger();
     private final List<Jar> jars = IntStream.range(0, PRODUCTS)
-            .mapToObj(number -> new Jar("tipped-" + number, new AtomicInteger(), new AtomicInteger()))
+            .mapToObj(number -> new Jar(PREFIX + number, new AtomicInteger(), new AtomicInteger()))
             .toList();
     private final List<CompletableFuture<Void>> clients;
     private volatile boolean open = true;
@@ -43,10 +43,14 @@ final class Tips implements AutoCloseable {
                 .toList();
     }
 
+    static boolean goTo(String sku) {
+        return sku.startsWith(PREFIX);
+    }
+
     private void fill(Jar jar) {
         while (open) {
             shop.pods().stream().filter(pod -> !withoutRoute.contains(pod)).forEach(pod -> tip(jar, pod));
-            LockSupport.parkNanos(PAUSE_NANOS);
+            shop.pause(PAUSE_MILLIS, () -> !open);
         }
     }
 

@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
@@ -31,8 +30,8 @@ final class Trade implements AutoCloseable {
     private static final int CLIENTS = 6;
     private static final int REPEATS_AT_ONCE = 32;
     private static final int PIECES = 25;
-    /** Between two visits of a client; limits the load on a small machine. */
-    private static final long PAUSE_NANOS = Long.getLong("shop.pause-millis", 0) * 1_000_000;
+    /** The mean time between two visits of a client. Without it, the clients take all CPUs. */
+    private static final long PAUSE_MILLIS = Long.getLong("shop.pause-millis", 500);
 
     private final Set<String> offered = ConcurrentHashMap.newKeySet();
     private final Map<String, Long> balances = new ConcurrentHashMap<>();
@@ -43,6 +42,7 @@ final class Trade implements AutoCloseable {
     private final Shop shop;
     private final List<CompletableFuture<Void>> clients;
     private volatile boolean open = true;
+    private volatile boolean rush;
 
     Trade(Shop shop) {
         this.shop = shop;
@@ -67,7 +67,7 @@ final class Trade implements AutoCloseable {
             }
             topUps.add("saver-" + client + "-" + visit / 4, 1 + random.nextInt(400));
             visits.incrementAndGet();
-            LockSupport.parkNanos(random.nextLong(2 * PAUSE_NANOS + 1));
+            shop.pause(random.nextLong(2 * PAUSE_MILLIS + 1), () -> rush || !open);
         }
     }
 
@@ -110,9 +110,12 @@ final class Trade implements AutoCloseable {
         return paid.get();
     }
 
+    /** The clients make no pause meanwhile, so a fault that follows at once meets open requests. */
     void awaitVisits() {
         int enough = visits.get() + 2 * CLIENTS;
+        rush = true;
         EVENTUALLY.until(() -> visits.get() >= enough || clients.stream().anyMatch(CompletableFuture::isDone));
+        rush = false;
         clients.forEach(client -> client.getNow(null));
     }
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -39,12 +40,13 @@ class KubernetesIT {
     private static final ConditionFactory PROBING =
             EVENTUALLY.atMost(Duration.ofMinutes(6)).pollInterval(Duration.ofSeconds(2));
 
+    @RegisterExtension private final Faults faults = new Faults();
     private KubernetesNode node;
     private Trade trade;
 
     @Test
     void nothingAcknowledgedIsLostAndNoPlannedChangeFailsARequest(
-            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Throwable {
         KubernetesNode.assumeItCanRun();
         node = new KubernetesNode(folder);
         try (var _ = node) {
@@ -53,15 +55,8 @@ class KubernetesIT {
             trade = new Trade(node);
             try (var _ = trade) {
                 settleWithoutFailures("three pods");
-                renewCertificate();
-                updateAndUndo();
-                undoUpdateThatCannotStart();
-                node.run("kubectl delete pod " + pods().getFirst().name());
-                settleWithoutFailures("deleted pod");
-                assertThat(pods()).extracting(Pod::restarts).containsOnly(0);
-
-                kill(pods().getFirst());
-                freeze(pods().getLast());
+                faults.run(2, this::renewCertificate, this::updateAndUndo, this::undoUpdateThatCannotStart,
+                        this::deletePod, () -> kill(pods().getFirst()), () -> freeze(pods().getLast()));
                 trade.assertNothingLostDoubledOrContradicted();
             }
         }
@@ -127,6 +122,11 @@ class KubernetesIT {
         assertThat(pods()).isEqualTo(before);
     }
 
+    private void deletePod() {
+        node.run("kubectl delete pod " + pods().getFirst().name());
+        settleWithoutFailures("deleted pod");
+    }
+
     /** The container comes back with the name, the address and the cache of its pod. */
     private void kill(Pod pod) {
         signal(pod, "KILL");
@@ -148,6 +148,7 @@ class KubernetesIT {
 
     private void settleWithoutFailures(String event) {
         assertThat(settle(event)).as("Failed requests: %s", event).isEmpty();
+        assertThat(pods()).as(event).extracting(Pod::restarts).containsOnly(0);
     }
 
     /** Waits until all is well, and returns the attempts that have failed since the last time. */

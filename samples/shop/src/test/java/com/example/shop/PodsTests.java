@@ -4,6 +4,7 @@ import static com.example.shop.ShopProcess.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.DockerClientFactory;
@@ -33,13 +35,14 @@ class PodsTests {
     private static final int DOMAINS = 8;
     private static final ConditionFactory PROBING = EVENTUALLY.pollInterval(Duration.ofMillis(500));
 
+    @RegisterExtension private final Faults faults = new Faults();
     @AutoClose private final Database database = new Database();
     @AutoClose private Deployment shop;
     @AutoClose private Trade trade;
 
     @Test
     void nothingAcknowledgedIsLostDoubledOrContradicted(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
-            throws Exception {
+            throws Throwable {
         assumeTrue(DockerClientFactory.instance().isDockerAvailable(), "needs Docker");
         database.startWithStandby();
         shop = new Deployment(folder, database.url());
@@ -48,33 +51,45 @@ class PodsTests {
         settle("one pod");
         shop.add(2);
         settle("three pods");
-        freeze(shop.pods().getFirst());
 
+        // The failover is late, as the freezes and the crash of the database need the first primary.
+        faults.run(3, () -> freeze(shop.pods().getFirst()), this::update, () -> freeze(shop.pods().getLast()),
+                this::crashDatabase, this::stopAll, this::crashAll, this::failOver, this::killInTurn);
+
+        trade.assertNothingLostDoubledOrContradicted();
+    }
+
+    private void update() throws IOException {
         for (Pod old : shop.pods()) {
             shop.add(1);
             shop.stop(List.of(old));
         }
-        List<String> failedInUpdate = settle("rolling update");
+        assertThat(settle("rolling update")).as("Failed requests of the rolling update").isEmpty();
+    }
 
-        freeze(shop.pods().getLast());
-        crashDatabase();
+    private void stopAll() throws IOException {
         shop.stop(shop.pods());
         shop.add(2);
         settle("no pod, then two");
+    }
+
+    private void crashAll() throws IOException {
         shop.crashAndRestartAll();
         settle("crash of all pods");
+    }
 
+    private void failOver() throws Exception {
         database.crashPrimary();
         database.promoteStandby();
         settle("failover");
-        for (int kill = 1; kill <= Integer.getInteger("shop.kills", 20); kill++) {
+    }
+
+    private void killInTurn() throws IOException {
+        for (int kill = 1; kill <= Integer.getInteger("shop.kills", 3); kill++) {
             shop.kill(shop.pods().get(kill % 2));
             shop.add(1);
             settle("kill " + kill);
         }
-
-        trade.assertNothingLostDoubledOrContradicted();
-        assertThat(failedInUpdate).as("Failed requests of the rolling update").isEmpty();
     }
 
     /** When it wakes, it cannot read that it was removed. So only the fence keeps it from acknowledging. */

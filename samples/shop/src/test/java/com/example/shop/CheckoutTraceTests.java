@@ -92,12 +92,13 @@ class CheckoutTraceTests {
 
         assertThat(shop.post("/carts/ann/checkout", "first", "").status()).isEqualTo(402);
         page.shows(MESSAGES, "Pay from Cart", "refused", "The wallet has 30 of 120 cents");
-        page.assertAccessible("watched-refusal");
 
         shop.post("/wallets/ann/deposits", "enough", "{\"cents\": 100}");
         assertThat(shop.post("/carts/ann/checkout", "second", "").status()).isEqualTo(200);
         page.shows(MESSAGES, "balance 130 → 10", "sent Sell to Product");
         assertThat(page.text(MESSAGES).split("Pay from Cart", -1)).as("the text around two payments").hasSize(3);
+        // This comes last, as it pauses the page, and a paused page misses messages.
+        page.assertAccessible("watched-refusal");
     }
 
     /** A span with the spans of the asks and handlers below it. Those of events are left out. */

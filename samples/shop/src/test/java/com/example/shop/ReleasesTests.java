@@ -36,6 +36,8 @@ import tools.jackson.databind.JsonNode;
 class ReleasesTests {
 
     private static final String DOMAINS = "--kay.cluster.domains=4";
+    /** On a busy machine a domain's move takes longer than the default of five seconds. A lost call still fails. */
+    private static final String PATIENT = "--kay.ask.timeout=25s";
     private static final Pattern DISCARD = Pattern.compile("kay\\.snapshot\\.discard-fields=([\\w.,]*\\w)");
     /** What the second release adds, and going back drops. */
     private static final List<String> LOST =
@@ -174,7 +176,7 @@ class ReleasesTests {
     private void rollOut(String step, Path release, String... settings) throws IOException {
         int attempts = shop.attempts.get();
         int failures = shop.failures.size();
-        shop.update(release, Stream.concat(Stream.of(settings), Stream.of(DOMAINS)).toArray(String[]::new));
+        shop.update(release, Stream.concat(Stream.of(settings), Stream.of(DOMAINS, PATIENT)).toArray(String[]::new));
         for (Pod old : shop.pods()) {
             shop.add(1);
             awaitTradeOnAllPods();

@@ -197,6 +197,16 @@
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <systemPropertyVariables>
+                        <!-- In a test, a side lives for seconds, and would spend most of them optimising code and touching its heap. -->
+                        <benchmark.extra-flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-AlwaysPreTouch</benchmark.extra-flags>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <executions>
                     <execution>

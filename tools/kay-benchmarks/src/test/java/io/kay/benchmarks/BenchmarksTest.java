@@ -14,8 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import io.kay.benchmarks.collections.CollectionTable;
 import io.kay.benchmarks.events.EventTable;
 import io.kay.benchmarks.harness.Case;
-import io.kay.benchmarks.harness.Forks;
 import io.kay.benchmarks.harness.Metric;
 import io.kay.benchmarks.harness.Outcome;
 import io.kay.benchmarks.harness.Scale;
@@ -69,17 +66,6 @@ class BenchmarksTest {
 
     /** Smaller counts than the tiny one, where each unit is a source to compile or goes to a hundred pages. */
     private static final Map<String, Integer> COUNTS = Map.of("compile, 3,600 messages", 24, "browser, 100 pages", 4);
-
-    /** A side lives for seconds, and would spend most of its CPU on optimising code that it hardly runs again. */
-    @BeforeAll
-    static void startJvmsCheaply() {
-        System.setProperty(Forks.EXTRA_FLAGS, "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-    }
-
-    @AfterAll
-    static void startJvmsAsUsual() {
-        System.clearProperty(Forks.EXTRA_FLAGS);
-    }
 
     /** Cases that differ only in their size are the same at the tiny one, so the first stands for them. */
     static Stream<Arguments> cases() {

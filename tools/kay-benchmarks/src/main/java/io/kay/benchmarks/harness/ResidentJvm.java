@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A JVM that stays for all turns of a side, so it warms up only once. It takes a command from each line of its input, and
@@ -39,10 +40,9 @@ public class ResidentJvm implements AutoCloseable {
      * @param mainClass calls {@link #serve}
      */
     public ResidentJvm(Class<?> mainClass, String classPath, List<String> flags) throws IOException {
-        List<String> command = Forks.command();
-        command.addAll(FLAGS);
-        command.addAll(flags);
-        command.addAll(List.of("-cp", classPath, mainClass.getName()));
+        List<String> command = Forks.command("-cp", classPath, mainClass.getName());
+        // These come first, so that the extra flags of a test override them.
+        command.addAll(1, Stream.concat(FLAGS.stream(), flags.stream()).toList());
         process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         commands = process.outputWriter(StandardCharsets.UTF_8);
         answers = process.inputReader(StandardCharsets.UTF_8);

@@ -22,6 +22,12 @@ final class Chromium {
                 .some(({name, responseStatus}) => name.endsWith('.js') && responseStatus === 0);
             """;
 
+    /** Without a graphics card, a page that draws the city as often as it can takes all the CPU from the test. */
+    private static final String FEW_FRAMES = """
+            const nextFrame = requestAnimationFrame;
+            window.requestAnimationFrame = draw => setTimeout(() => nextFrame(draw), 250);
+            """;
+
     private Chromium() {}
 
     /**
@@ -46,6 +52,7 @@ final class Chromium {
         }
         ChromeDriver browser = new ChromeDriver(options);
         beforeEachPage(browser, "performance.setResourceTimingBufferSize(100000)");
+        beforeEachPage(browser, "{" + FEW_FRAMES + "}");
         return browser;
     }
 

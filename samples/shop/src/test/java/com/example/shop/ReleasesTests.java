@@ -70,7 +70,8 @@ class ReleasesTests {
                 .doesNotContain("cannot be undone", "values that this version drops");
         assertThat(discarded(report)).as("What the dry run announces").containsExactlyInAnyOrderElementsOf(LOST);
         goForwardThroughKills(second);
-        assertRevenues(audit("products").stream().filter(product -> !Tips.goTo(product.get("sku").asString())).toList());
+        assertRevenues(
+                audit("products").stream().filter(product -> !Tips.goTo(product.get("sku").asString())).toList());
         int ordersBefore = assertPieces().size();
 
         goBack(first);

@@ -156,6 +156,7 @@
                         <configuration>
                             <sources>
                                 <source>../modules/kay-test/src/main/java</source>
+                                <source>src/link-fixtures/java</source>
                             </sources>
                         </configuration>
                     </execution>

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.fixtures.links.TestDomain;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.StreamId;
 import io.kay.internal.message.MessageTypes;

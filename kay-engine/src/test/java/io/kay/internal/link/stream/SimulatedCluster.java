@@ -11,6 +11,7 @@ import java.util.Random;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.fixtures.links.TestDomain;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.PeerMessages;
 import io.kay.internal.link.Runs;

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.fixtures.links.TestDomain;
 import io.kay.message.Block;
 
 /**

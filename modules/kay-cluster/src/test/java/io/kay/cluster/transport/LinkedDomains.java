@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import io.kay.SnapshotSettings;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.fixtures.links.Chatter;
 import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.inbox.BlockPool;
 import io.kay.internal.link.stream.Location;

@@ -18,6 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.kay.fixtures.links.TestDomain;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.StreamId;
 import io.kay.internal.link.stream.DomainStreams;

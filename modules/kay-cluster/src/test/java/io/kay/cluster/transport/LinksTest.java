@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.Slow;
+import io.kay.fixtures.links.TestDomain;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.StreamId;
 import io.kay.internal.link.stream.DomainStreams;

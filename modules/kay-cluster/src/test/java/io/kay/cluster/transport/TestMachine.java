@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
+import io.kay.fixtures.links.TestDomain;
 import io.kay.internal.inbox.BlockPool;
 import io.kay.internal.link.Channel;
 import io.kay.internal.link.StreamId;

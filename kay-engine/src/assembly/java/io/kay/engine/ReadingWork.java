@@ -44,6 +44,7 @@ record ReadingWork(Engine system, String reason) implements OpenWork {
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // the question declares its answer, which is null only for Void
     public <R> @Nullable CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout) {
+        OutsideCalls.beforeRead();
         RegisteredType<?> type = typeOf(to, system.parts().registry);
         if (type == null || !type.undoes()) {
             return null;

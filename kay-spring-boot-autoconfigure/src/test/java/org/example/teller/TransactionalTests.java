@@ -417,7 +417,7 @@ class TransactionalTests {
     }
 
     @Test
-    void anUnqualifiedAnnotationIsKaysOnlyWithoutADatabase() {
+    void anUnqualifiedMethodThatHidesItsCallsIsKaysOnlyWithoutADatabase() {
         assertThatThrownBy(() -> teller.unqualified(this::refusedTransfer))
                 .hasMessageContaining(database ? "Teller.unqualified has another manager" : "Too little");
 
@@ -444,13 +444,16 @@ class TransactionalTests {
                     .hasMessageContainingAll("Teller.unqualified", "TransactionalSender", "NOT_SUPPORTED");
         }
 
-        teller.unqualified(() -> {
-            assertThat(List.of(ann.balance(), teller.intercepted(ann::balance), transactions.get(ann::balance)))
-                    .containsOnly(1L);
-            assertThatThrownBy(() -> ann.book(-2)).isInstanceOf(RefusedException.class);
-            assertThatThrownBy(accounts.existing(UUID.randomUUID())::balance)
-                    .isInstanceOf(NoSuchInstanceException.class);
-        });
+        for (Supplier<Long> read : List.<Supplier<Long>>of(ann::balance, () -> teller.intercepted(ann::balance),
+                () -> transactions.get(ann::balance))) {
+            teller.unqualified(() -> {
+                assertThat(read.get()).isEqualTo(1);
+                assertThatThrownBy(read::get).hasMessageContainingAll("Teller.unqualified", "second time");
+            });
+        }
+        teller.unqualified(() -> assertThatThrownBy(() -> ann.book(-2)).isInstanceOf(RefusedException.class));
+        teller.unqualified(() -> assertThatThrownBy(accounts.existing(UUID.randomUUID())::balance)
+                .isInstanceOf(NoSuchInstanceException.class));
     }
 
     @Test
@@ -493,8 +496,10 @@ class TransactionalTests {
         assertThatThrownBy(() -> teller.unqualified(() -> {
             context.publishEvent(new Teller.Booked("sql"));
             sql.update("insert into slip values (1)");
-            bank.run(way, () -> assertThat(slips.get()).containsExactly(1));
-            bank.run(way, insert);
+            bank.run(way, () -> {
+                assertThat(slips.get()).containsExactly(1);
+                insert.run();
+            });
         })).hasMessageContaining("may write");
         bank.run(way, () -> {
             teller.byItself(() -> sql.update("insert into slip values (2)"));

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.AnswerPage;
 import io.kay.index.Explanation;
 import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.internal.dispatch.plain.OutsideCalls;
 import io.kay.internal.link.DomainCalls;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.transaction.lambda.TransactionReads;
@@ -143,6 +144,9 @@ final class TypeQueries implements QuerySource {
             QueryWarning.NOT_LOCKED.log(rows, scope, "the transaction is one of another ActorSystem. Query before it");
         } else if (WorkerMarks.isInUndoableHandler()) {
             QueryWarning.IN_HANDLER.log(rows, scope, "");
+        } else if (mayLock && !scope.inspecting() && OutsideCalls.whyOnlyReads(null) != null
+                && lockables.in(scope.where()) != null) {
+            OutsideCalls.beforeRead();
         }
         return startAlone(scope.allowing(StaleReads.allowed(scope.staleness())), reading, advice);
     }

@@ -42,8 +42,12 @@ public abstract class OpenTransaction extends CallMaker {
 
         /** These options, or read-only ones if the calling thread {@linkplain OutsideCalls may only read}. */
         public Options asAllowed() {
-            String reason = readOnly ? null : OutsideCalls.whyOnlyReads(null);
-            return reason == null ? this : new Options(true, timeout, reason, givesWayLate);
+            String reason = current() == null ? OutsideCalls.whyOnlyReads(null) : null;
+            if (reason == null) {
+                return this;
+            }
+            OutsideCalls.beforeRead();
+            return readOnly ? this : new Options(true, timeout, reason, givesWayLate);
         }
     }
 

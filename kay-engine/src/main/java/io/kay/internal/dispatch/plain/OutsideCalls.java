@@ -21,6 +21,9 @@ public final class OutsideCalls {
          */
         @Nullable
         String whyOnlyReads(@Nullable Object message);
+
+        /** Precedes each call, query by key or transaction of a thread that may only read, and may refuse it. */
+        void beforeRead();
     }
 
     private OutsideCalls() {}
@@ -34,5 +37,13 @@ public final class OutsideCalls {
     public static @Nullable String whyOnlyReads(@Nullable Object message) {
         Rule current = rule;
         return current == null ? null : current.whyOnlyReads(message);
+    }
+
+    /** See {@link Rule#beforeRead}. */
+    public static void beforeRead() {
+        Rule current = rule;
+        if (current != null) {
+            current.beforeRead();
+        }
     }
 }

@@ -11,14 +11,14 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.ClassUtils;
 
-/** Refuses the start if a transactional method of kay or a {@code @RequestId} of a bean cannot work. */
+/** Refuses the start if a transactional method or a {@code @RequestId} of a bean cannot work. */
 record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton {
 
     private static final Log logger = LogFactory.getLog(AnnotationCheck.class);
 
     @Override
     public void afterSingletonsInstantiated() {
-        var attributes = KaysAttributes.ofAnnotations(beans);
+        var choice = new ManagerChoice(KaysAttributes.annotations(beans), beans);
         for (Class<?> type : BeanClasses.of(beans)) {
             for (Method method : BeanClasses.methods(type)) {
                 String name = ClassUtils.getQualifiedMethodName(method, type);
@@ -31,9 +31,9 @@ record AnnotationCheck(ConfigurableListableBeanFactory beans) implements SmartIn
                     requireNoRequestId(name, method, type, "Move it to the method that other beans call");
                     continue;
                 }
-                TransactionalMethod kays = TransactionalMethod.of(method, type, attributes, beans).orElse(null);
-                if (kays != null) {
-                    warn(kays, method);
+                ManagerChoice.Plan plan = choice.of(method, type);
+                if (plan != null && (plan.owner() == ManagerChoice.Owner.KAY || plan.method().request() != null)) {
+                    warn(plan.method(), method);
                 } else {
                     requireNoRequestId(name, method, type, "Write @Transactional(\"kay\") on the method");
                 }

@@ -23,8 +23,13 @@ record InnerTransactions(ConfigurableTransactionManager manager) implements Tran
     private static final ScopedValue<Boolean> BY_ITSELF = ScopedValue.newInstance();
 
     static void watch(ConfigurableTransactionManager manager) {
+        addListener(manager, new InnerTransactions(manager));
+    }
+
+    /** The manager's own list may be one that cannot change. */
+    static void addListener(ConfigurableTransactionManager manager, TransactionExecutionListener listener) {
         List<TransactionExecutionListener> all = new ArrayList<>(manager.getTransactionExecutionListeners());
-        all.add(new InnerTransactions(manager));
+        all.add(listener);
         manager.setTransactionExecutionListeners(all);
     }
 

@@ -107,6 +107,7 @@ public final class KayTransactionAutoConfiguration {
                 advisor.setAdvice(new TransactionalCaching(own, obtainApplicationContext()));
             } else if (bean instanceof AbstractPlatformTransactionManager manager) {
                 InnerTransactions.watch(manager);
+                ForeignTransactions.watch(manager);
             }
             return bean;
         }
@@ -117,7 +118,7 @@ public final class KayTransactionAutoConfiguration {
         }
     }
 
-    /** Without another manager, Spring Boot leaves all annotations without effect. Only kay's get one here. */
+    /** Without another manager, Spring Boot leaves all annotations without effect. Only those that may be kay's get one here. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnMissingBean(value = AbstractTransactionManagementConfiguration.class, search = SearchStrategy.CURRENT)
     @Import(Proxies.class)
@@ -144,7 +145,7 @@ public final class KayTransactionAutoConfiguration {
 
         @Override
         public void setApplicationContext(ApplicationContext context) {
-            var kays = KaysAttributes.ofAnnotations(((ConfigurableApplicationContext) context).getBeanFactory());
+            var kays = KaysAttributes.andPlain(((ConfigurableApplicationContext) context).getBeanFactory());
             setTransactionAttributeSource(kays);
             setAdvice(new MethodTransactions(kays, MethodInvocation::proceed, context));
         }

@@ -18,8 +18,8 @@ import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Finds only the transactional methods that are kay's: those that name it, and where the application has no other
- * manager, those that name none. Any thread.
+ * Finds only the transactional methods that are kay's whatever they use: those that name it, and where the application
+ * has no other manager, those that name none. {@link ManagerChoice} decides on the others. Any thread.
  */
 final class KaysAttributes implements TransactionAttributeSource {
 
@@ -27,18 +27,31 @@ final class KaysAttributes implements TransactionAttributeSource {
     private final Supplier<Boolean> isDefault;
 
     KaysAttributes(TransactionAttributeSource all, ConfigurableListableBeanFactory beans) {
-        this.all = all;
-        this.isDefault = SingletonSupplier.of(() -> Stream
+        this(all, SingletonSupplier.of(() -> Stream
                 .of(TransactionManager.class, TransactionManagementConfigurer.class)
                 .flatMap(type -> Stream
                         .of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false)))
-                .allMatch(BeanClasses.MANAGER::equals));
+                .allMatch(BeanClasses.MANAGER::equals)));
+    }
+
+    private KaysAttributes(TransactionAttributeSource all, Supplier<Boolean> isDefault) {
+        this.all = all;
+        this.isDefault = isDefault;
     }
 
     static KaysAttributes ofAnnotations(ConfigurableListableBeanFactory beans) {
+        return new KaysAttributes(annotations(beans), beans);
+    }
+
+    /** Also finds the methods that name no manager where the application has another one. */
+    static KaysAttributes andPlain(ConfigurableListableBeanFactory beans) {
+        return new KaysAttributes(annotations(beans), () -> true);
+    }
+
+    static TransactionAttributeSource annotations(ConfigurableListableBeanFactory beans) {
         var all = new AnnotationTransactionAttributeSource(false);
         all.setEmbeddedValueResolver(beans::resolveEmbeddedValue);
-        return new KaysAttributes(all, beans);
+        return all;
     }
 
     /** Whether a method is transactional, but not kay's. */
@@ -64,7 +77,7 @@ final class KaysAttributes implements TransactionAttributeSource {
     }
 
     /** A listener's plain annotation promises that SQL takes effect once, also in a test slice that lacks the database. */
-    private static boolean isListener(Method method) {
+    static boolean isListener(Method method) {
         return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent("io.kay.events.KayListener");
     }
 }

@@ -1,10 +1,7 @@
 package io.kay.spring.boot.transaction;
 
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -12,10 +9,8 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.MethodClassKey;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
@@ -24,12 +19,16 @@ import org.springframework.transaction.interceptor.MethodRollbackEvent;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.spring.boot.transaction.ManagerChoice.Owner;
+import io.kay.spring.boot.transaction.ManagerChoice.Plan;
+import io.kay.spring.boot.transaction.ManagerChoice.WhenOpen;
 
 /**
- * Takes the place of Spring's interceptor for the methods that are {@linkplain KaysAttributes kay's}, and leaves all others to
+ * Takes the place of Spring's interceptor for the methods that are {@linkplain ManagerChoice kay's}, and leaves all others to
  * it. Spring's own cannot repeat a method: the second run would skip the interceptors within, and end with the checked
  * exception of the first. So each attempt passes a fresh copy of the invocation through Spring's usual code, which
  * applies the rollback rules. Any thread.
@@ -58,17 +57,33 @@ final class MethodTransactions extends TransactionInterceptor {
         }
     };
 
-    private final KaysAttributes attributes;
+    /** Puts an interceptor between the other manager's transaction and the method. */
+    private record Around(MethodInvocation call, MethodInterceptor inner) implements MethodInvocation {
+
+        @Override
+        public @Nullable Object proceed() throws Throwable { return inner.invoke(call); }
+
+        @Override
+        public Method getMethod() { return call.getMethod(); }
+
+        @Override
+        public @Nullable Object[] getArguments() { return call.getArguments(); }
+
+        @Override
+        public @Nullable Object getThis() { return call.getThis(); }
+
+        @Override
+        public AccessibleObject getStaticPart() { return call.getStaticPart(); }
+    }
+
+    private final ManagerChoice choice;
     private final MethodInterceptor others;
-    private final ConfigurableListableBeanFactory beans;
     private final Supplier<KayTransactionManager> manager;
     private final Supplier<RequestNames> requestNames;
-    private final Map<MethodClassKey, Optional<TransactionalMethod>> methods = new ConcurrentHashMap<>();
 
     MethodTransactions(TransactionAttributeSource attributes, MethodInterceptor others, ApplicationContext context) {
         this.others = others;
-        this.beans = ((ConfigurableApplicationContext) context).getBeanFactory();
-        this.attributes = new KaysAttributes(attributes, beans);
+        this.choice = new ManagerChoice(attributes, ((ConfigurableApplicationContext) context).getBeanFactory());
         this.manager = SingletonSupplier.of(() -> context.getBean(BeanClasses.MANAGER, KayTransactionManager.class));
         this.requestNames = SingletonSupplier.of(() -> context.getBean(RequestNames.class));
         setTransactionAttributeSource(attributes);
@@ -85,28 +100,54 @@ final class MethodTransactions extends TransactionInterceptor {
         Method called = invocation.getMethod();
         Object bean = invocation.getThis();
         Class<?> type = bean == null ? called.getDeclaringClass() : AopUtils.getTargetClass(bean);
-        TransactionalMethod method = methods
-                .computeIfAbsent(new MethodClassKey(called, type),
-                        _ -> TransactionalMethod.of(called, type, attributes, beans))
-                .orElse(null);
-        if (method == null) {
-            return isByItself(called, type) ? InnerTransactions.byItself(others, invocation)
-                    : others.invoke(invocation);
+        Plan plan = choice.of(called, type);
+        if (plan == null) {
+            return others.invoke(invocation);
         }
+        TransactionalMethod method = plan.method();
+        return switch (ownerNow(plan)) {
+            case KAY -> runInKay(method, method.attribute(), type, invocation);
+            case BOTH -> runInOther(method, new Around(invocation, _ -> {
+                var inner = new DefaultTransactionDefinition(method.attribute());
+                inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRED);
+                return runInKay(method, inner, type, invocation);
+            }));
+            case OTHER -> runInOther(method, new Around(invocation, body -> ForeignTransactions.run(method, body)));
+            case NONE -> runInOther(method, invocation);
+        };
+    }
+
+    /** A method that names no manager joins the transaction that is open, of whichever manager, as it does in Spring. */
+    private static Owner ownerNow(Plan plan) {
+        if (plan.whenOpen() == WhenOpen.SAME) {
+            return plan.owner();
+        }
+        Synchronizations kays = Synchronizations.current();
+        boolean either = plan.whenOpen() == WhenOpen.JOINS_EITHER;
+        if (kays != null && !kays.hasEnded()) {
+            return either || plan.owner() == Owner.KAY ? Owner.KAY : Owner.OTHER;
+        } else if (plan.owner() != Owner.OTHER && ForeignTransactions.current() != null) {
+            return either ? Owner.BOTH : Owner.OTHER;
+        }
+        return plan.owner();
+    }
+
+    private @Nullable Object runInKay(TransactionalMethod method, TransactionDefinition definition, Class<?> type,
+            MethodInvocation invocation) {
         return manager.get()
-                .run(method.attribute(), method.name(),
+                .run(definition, method.name(),
                         () -> manager.get().repetitions.ofMethod(method, type, (ProxyMethodInvocation) invocation),
                         scope -> method.once(invocation.getArguments(), requestNames.get(),
                                 () -> proceed((ProxyMethodInvocation) invocation, scope)));
     }
 
-    /** Whether a method of another manager is called within kay's transaction, and says that it is no part of that. */
-    private boolean isByItself(Method called, Class<?> type) {
-        TransactionAttribute attribute = Synchronizations.current() == null ? null
-                : Objects.requireNonNull(getTransactionAttributeSource()).getTransactionAttribute(called, type);
-        return attribute != null
-                && (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
-                        || attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+    /** Within kay's transaction, a method of another manager may write if it says that it is no part of that. */
+    private @Nullable Object runInOther(TransactionalMethod method, MethodInvocation invocation) throws Throwable {
+        int propagation = method.attribute().getPropagationBehavior();
+        return Synchronizations.current() != null && (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                || propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED)
+                        ? InnerTransactions.byItself(others, invocation)
+                        : others.invoke(invocation);
     }
 
     private @Nullable Object proceed(ProxyMethodInvocation invocation, Scope scope) {

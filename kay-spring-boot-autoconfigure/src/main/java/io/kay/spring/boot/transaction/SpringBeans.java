@@ -75,6 +75,10 @@ record SpringBeans(ApplicationContext context) implements EffectScan.Beans {
 
     @Override
     public boolean isHarmless(Class<?> owner, String method) {
+        return onlyComputes(owner, method);
+    }
+
+    static boolean onlyComputes(Class<?> owner, String method) {
         return Throwable.class.isAssignableFrom(owner) || HARMLESS.matcher(owner.getName() + "." + method).matches()
                 || ActorClasses.hierarchy(owner)
                         .anyMatch(type -> HARMLESS.matcher(type.getName() + "." + method).matches()

@@ -31,7 +31,7 @@ import io.kay.internal.row.form.ValueTypes;
 import io.kay.upgrade.Backfill;
 
 /**
- * A transactional method of kay that can work.
+ * A transactional method.
  *
  * @param name its class and name, under which its requests are stored
  * @param request null if no parameter has {@link RequestId}
@@ -44,25 +44,20 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
     record Request(int parameter, Duration keep, ValueType answer, List<Optional<Backfill>> backfills,
             List<String> names) {}
 
-    /** Is empty for a method of another manager or of none, and throws for one that cannot work. */
-    static Optional<TransactionalMethod> of(Method called, Class<?> type, KaysAttributes attributes,
+    /** Throws for a method that cannot work as a transaction of kay. */
+    static TransactionalMethod of(Method called, Class<?> type, TransactionAttribute attribute,
             ConfigurableListableBeanFactory beans) {
-        TransactionAttribute attribute = attributes.getTransactionAttribute(called, type);
-        if (attribute == null) {
-            return Optional.empty();
-        }
         Method method = AopUtils.getMostSpecificMethod(called, type);
         String name = ClassUtils.getQualifiedMethodName(method, ClassUtils.getUserClass(type));
         KayTransactionManager.requireIsolation(attribute, name);
         Class<?> result = method.getReturnType();
-        if (KayTransactionManager.needsTransaction(attribute) && !CompletionStage.class.isAssignableFrom(result)
-                && ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null) {
+        if (KayTransactionManager.needsTransaction(attribute) && isReactive(method)) {
             throw refusal(name, "returns a " + result.getSimpleName() + ", which would run after the commit. Return the"
                     + " value, and call the method in Mono.fromCallable on Schedulers.boundedElastic()");
         }
         List<MethodParameter> ids = BeanClasses.requestIds(method);
         if (ids.isEmpty()) {
-            return Optional.of(new TransactionalMethod(name, attribute, null));
+            return new TransactionalMethod(name, attribute, null);
         } else if (ids.size() > 1 || !ID_TYPES.contains(ids.getFirst().getParameterType())) {
             throw refusal(name, "its @RequestId is not one UUID, String or long; mark one such parameter");
         } else if (attribute.isReadOnly() || !KayTransactionManager.needsTransaction(attribute)) {
@@ -70,7 +65,12 @@ record TransactionalMethod(String name, TransactionAttribute attribute, @Nullabl
         }
         Request request = request(name, method, type, ids.getFirst(),
                 FormerOperations.of(method, ClassUtils.getUserClass(type), beans));
-        return Optional.of(new TransactionalMethod(name, attribute, request));
+        return new TransactionalMethod(name, attribute, request);
+    }
+
+    static boolean isReactive(Method method) {
+        return !CompletionStage.class.isAssignableFrom(method.getReturnType())
+                && ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType()) != null;
     }
 
     private static Request request(String name, Method method, Class<?> type, MethodParameter id,

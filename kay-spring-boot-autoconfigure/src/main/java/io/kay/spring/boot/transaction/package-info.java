@@ -1,4 +1,4 @@
-/** Runs the methods with {@code @Transactional("kay")} as kay's transactions. */
+/** Runs the transactional methods that use actors as kay's transactions, and keeps other managers from changing actors. */
 @Internal
 @NullMarked
 package io.kay.spring.boot.transaction;

@@ -392,6 +392,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>org.springframework</groupId>
+                    <artifactId>spring-context-support</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-data-jdbc</artifactId>
                     <scope>test</scope>

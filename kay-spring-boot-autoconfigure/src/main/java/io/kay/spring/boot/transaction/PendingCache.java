@@ -5,10 +5,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 import io.kay.internal.dispatch.plain.OpenTransaction;
@@ -21,13 +24,15 @@ import io.kay.internal.dispatch.plain.OpenTransaction;
 final class PendingCache implements Cache {
 
     private final Cache target;
+    private final CacheErrorHandler errors;
     /** An evicted key has no value. */
     private final Map<Object, Optional<ValueWrapper>> written = new ConcurrentHashMap<>();
     private volatile boolean cleared;
     private volatile boolean ended;
 
-    PendingCache(Cache target) {
+    PendingCache(Cache target, CacheErrorHandler errors) {
         this.target = target;
+        this.errors = errors;
     }
 
     /** After a commit that may have taken effect or not, neither the old value nor the new one is certain. */
@@ -37,15 +42,41 @@ final class PendingCache implements Cache {
             return;
         }
         if (cleared) {
-            target.clear();
+            var _ = attempt(target::clear, e -> errors.handleCacheClearError(e, target));
         }
-        written.forEach((key, value) -> {
-            if (value.isPresent() && end == OpenTransaction.End.COMMITTED) {
-                target.put(key, value.get().get());
-            } else {
-                target.evict(key);
+        written.forEach((key, own) -> {
+            if (own.isEmpty() || end != OpenTransaction.End.COMMITTED || !store(key, own.get().get())) {
+                var _ = attempt(() -> target.evict(key), e -> errors.handleCacheEvictError(e, target, key));
             }
         });
+    }
+
+    private boolean store(Object key, @Nullable Object value) {
+        return attempt(() -> target.put(key, value), e -> errors.handleCachePutError(e, target, key, value));
+    }
+
+    /**
+     * Returns false if a change has failed and the application's handler has thrown, as Spring's default does. The caller
+     * must not get that exception, or it would repeat a transaction that has committed.
+     */
+    private boolean attempt(Runnable change, Consumer<RuntimeException> handler) {
+        try {
+            change.run();
+        } catch (RuntimeException failure) {
+            try {
+                handler.accept(failure);
+            } catch (RuntimeException e) {
+                logFailure("The cache " + getName(), e);
+                return false;
+            }
+        }
+        return true;
+    }
+
+    static void logFailure(String cache, RuntimeException failure) {
+        LogFactory.getLog(PendingCache.class)
+                .error(cache + " has failed after the commit of kay's transaction, and may hold outdated values. The"
+                        + " caller gets its result all the same", failure);
     }
 
     @Override

@@ -15,13 +15,15 @@ import static org.springframework.transaction.support.TransactionSynchronization
 import static org.springframework.transaction.support.TransactionSynchronizationManager.setCurrentTransactionReadOnly;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -45,6 +47,7 @@ final class Synchronizations implements OpenTransaction.Listener {
     private static final boolean HIBERNATE =
             JDBC && isPresent("org.hibernate.Session") && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
     private static final String OF_EVENTS = TransactionalEventListener.class.getPackageName();
+    private static final String OF_CACHES = "org.springframework.cache.";
     private static final String OF_JPA = "org.springframework.orm.jpa.EntityManagerFactoryUtils";
     /** Unlike Spring's own marks, it stays while a transaction of another manager runs within kay's. */
     private static final ThreadLocal<@Nullable Synchronizations> CURRENT = new ThreadLocal<>();
@@ -58,7 +61,8 @@ final class Synchronizations implements OpenTransaction.Listener {
     private final boolean readOnly;
     private final Inputs inputs;
     private final List<TransactionSynchronization> kept = new ArrayList<>();
-    private final IdentityHashMap<Cache, PendingCache> caches = new IdentityHashMap<>(0);
+    /** In the order of their use, as a manager may make a new decorator of one cache for each call. */
+    private final Map<Cache, PendingCache> caches = new LinkedHashMap<>(0);
     private int bindings;
     private boolean ended;
 
@@ -131,8 +135,8 @@ final class Synchronizations implements OpenTransaction.Listener {
         return origin;
     }
 
-    Cache pending(Cache cache) {
-        return caches.computeIfAbsent(cache, PendingCache::new);
+    Cache pending(Cache cache, CacheErrorHandler errors) {
+        return caches.computeIfAbsent(cache, _ -> new PendingCache(cache, errors));
     }
 
     boolean hasEnded() {
@@ -242,7 +246,7 @@ final class Synchronizations implements OpenTransaction.Listener {
                 // This comes late, because resources release themselves here, and cannot be suspended afterwards.
                 TransactionSynchronizationUtils.triggerBeforeCompletion();
                 if (end == OpenTransaction.End.COMMITTED) {
-                    TransactionSynchronizationUtils.triggerAfterCommit();
+                    getSynchronizations().forEach(Synchronizations::afterCommit);
                 }
             } finally {
                 List<TransactionSynchronization> all = getSynchronizations();
@@ -250,6 +254,18 @@ final class Synchronizations implements OpenTransaction.Listener {
                 TransactionSynchronizationUtils.invokeAfterCompletion(all, status);
             }
         });
+    }
+
+    /** As in Spring, the caller gets what a callback throws, unless that is a cache which has waited for the commit. */
+    private static void afterCommit(TransactionSynchronization callback) {
+        try {
+            callback.afterCommit();
+        } catch (RuntimeException e) {
+            if (!callback.getClass().getName().startsWith(OF_CACHES)) {
+                throw e;
+            }
+            PendingCache.logFailure("A cache", e);
+        }
     }
 
     private void trigger(Runnable callbacks) {

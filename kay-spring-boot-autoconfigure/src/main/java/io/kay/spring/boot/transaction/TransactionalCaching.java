@@ -13,6 +13,8 @@ import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.kay.internal.dispatch.plain.OpenTransaction;
@@ -34,13 +36,16 @@ final class TransactionalCaching implements MethodInterceptor {
         protected Collection<? extends Cache> getCaches(CacheOperationInvocationContext<CacheOperation> context,
                 CacheResolver resolver) {
             Synchronizations run = Objects.requireNonNull(Synchronizations.current());
-            return super.getCaches(context, resolver).stream().map(run::pending).toList();
+            return super.getCaches(context, resolver).stream()
+                    .map(cache -> run.pending(cache, getErrorHandler()))
+                    .toList();
         }
     }
 
     TransactionalCaching(CacheInterceptor usual, BeanFactory beans) {
         this.usual = usual;
         this.pending = SingletonSupplier.of(() -> {
+            requireNoSubclass(usual);
             var copy = new Pending();
             copy.configure(usual::getErrorHandler, usual::getKeyGenerator, usual::getCacheResolver, null);
             copy.setCacheOperationSource(usual.getCacheOperationSource());
@@ -48,6 +53,16 @@ final class TransactionalCaching implements MethodInterceptor {
             copy.afterSingletonsInstantiated();
             return copy;
         });
+    }
+
+    private static void requireNoSubclass(CacheInterceptor usual) {
+        Class<?> type = ClassUtils.getUserClass(usual);
+        if (type != CacheInterceptor.class) {
+            throw new IllegalTransactionStateException("A cached method is called within kay's transaction, which holds"
+                    + " its values back until the commit, and so would pass by " + type.getName() + ". Move that code"
+                    + " into a CacheErrorHandler, a KeyGenerator or a Cache that wraps yours, or call the method before"
+                    + " or after the transaction");
+        }
     }
 
     @Override

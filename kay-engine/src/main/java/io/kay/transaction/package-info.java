@@ -93,9 +93,12 @@
  * <table class="striped">
  * <caption>What kay does with SQL and JPA</caption>
  * <tr><th>you</th> <th>kay</th></tr>
- * <tr><td>run a statement that is no query</td> <td>throws an {@code IllegalTransactionStateException}</td></tr>
- * <tr><td>run a query that writes through a function, or locks</td> <td>has the database refuse it, as the connection
- * is read-only; on H2, throws at the end, and rolls back. {@code select nextval(…)} works by JDBC</td></tr>
+ * <tr><td>change a setting of the connection, as by {@code set} or {@code set_config}</td> <td>makes it again for
+ * each later read</td></tr>
+ * <tr><td>run any other statement that is no query, or a query that locks or notifies</td> <td>throws an
+ * {@code IllegalTransactionStateException}</td></tr>
+ * <tr><td>run a query that writes through a function</td> <td>has the database refuse it, as the connection is
+ * read-only; on H2, throws at the end, and rolls back. {@code select nextval(…)} works</td></tr>
  * <tr><td>call {@code persist}, {@code merge} or {@code remove}</td> <td>throws a
  * {@code TransactionRequiredException}</td></tr>
  * <tr><td>change an entity that you have read within the transaction, or that {@code open-in-view} manages</td>
@@ -110,9 +113,9 @@
  * {@code REQUIRES_NEW}</td></tr>
  * </table>
  *
- * <p>A read gives its connection back at once; the session of {@code open-in-view} does so before an inner transaction.
- * As in Spring, a connection that you take from the {@code DataSource} yourself takes no part. If a database's
- * transaction is open around kay's, the connection and the entities are that one's.
+ * <p>A read gives its connection back at once. As in Spring, a connection that you take from the {@code DataSource}
+ * yourself takes no part. If a database's transaction is open around kay's, the connection and the entities are that
+ * one's, and a query may lock and notify.
  *
  * <h2>Beans in a handler that runs again</h2>
  *

@@ -17,6 +17,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.TransactionRequiredException;
 import org.example.teller.Bank.Way;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -150,7 +151,7 @@ class EntityTests {
 
         bank.run(way, () -> {
             assertThat(query().lines).containsExactly("pear");
-            assertThat(connections.getAsInt()).isEqualTo(openInView ? 1 : 0);
+            assertThat(connections.getAsInt()).isZero();
             jpa.executeWithoutResult(_ -> {
                 find().cents++;
                 assertThat(connections.getAsInt()).isOne();
@@ -161,11 +162,36 @@ class EntityTests {
     }
 
     @Test
+    void theConnectionThatTheViewHadBeforeIsReturnedForAnInnerTransaction() {
+        query();
+
+        bank.run(way, () -> {
+            query();
+            jpa.executeWithoutResult(_ -> assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne());
+        });
+
+        assertThat(query().cents).isZero();
+    }
+
+    @Test
+    void aVariableOfTheSessionReachesEachLaterRead() {
+        bank.run(way, () -> {
+            sql.update("set @tenant = ?", "acme");
+            jpa.executeWithoutResult(_ -> sql.update("set @tenant = 'stranger'"));
+
+            assertThat(List.of(entities.createNativeQuery("select @tenant").getSingleResult(),
+                    sql.queryForObject("select @tenant", String.class))).containsOnly("acme");
+        });
+    }
+
+    @Test
     void aNativeQueryThatWritesIsRefused() {
-        assumeFalse(openInView);
         String update = "select cents from final table (update Invoice set cents = 9)";
 
         assertThatThrownBy(() -> bank.run(way, () -> entities.createNativeQuery(update).getResultList()))
+                .hasMessageContaining("may write");
+        assertThatThrownBy(() -> bank.run(way,
+                () -> entities.unwrap(Session.class).doWork(connection -> connection.prepareStatement(update))))
                 .hasMessageContaining("may write");
         assertThat(stored()).isZero();
     }

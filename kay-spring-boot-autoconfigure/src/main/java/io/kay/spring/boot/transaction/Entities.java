@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.EntityNotFoundException;
@@ -34,6 +35,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class Entities implements TransactionSynchronization {
 
     private final String origin;
+    private final ReadingConnections connections;
     private final IdentityHashMap<Object, State> states = new IdentityHashMap<>(2);
     /** The sessions that have loaded an entity without a transaction of JPA. */
     private final Set<SessionImplementor> readers = new LinkedHashSet<>(2);
@@ -50,14 +52,22 @@ final class Entities implements TransactionSynchronization {
     private record State(SessionImplementor session, EntityPersister persister, @Nullable Object[] values,
             boolean inherited) {}
 
-    Entities(String origin) {
+    Entities(String origin, ReadingConnections connections) {
         this.origin = origin;
+        this.connections = connections;
+    }
+
+    static List<DataSource> dataSources() {
+        return Databases.all(JpaTransactionManager.class)
+                .stream()
+                .flatMap(manager -> Stream.ofNullable(manager.getDataSource()))
+                .toList();
     }
 
     /**
      * Stands in for each factory of Hibernate, but for one whose transaction is open around kay's.
      *
-     * @return whether this must hear of the run's end
+     * @return whether this must hear of inner transactions
      */
     boolean bindAll(StandIns all) {
         for (JpaTransactionManager manager : Databases.all(JpaTransactionManager.class)) {
@@ -75,16 +85,34 @@ final class Entities implements TransactionSynchronization {
             if (standIn == null) {
                 standIn = new ReadingSession(factory,
                         open != null && bound instanceof EntityManagerHolder held ? held.getEntityManager() : null,
-                        origin);
+                        unlessShared(manager.getDataSource()), connections);
                 standIns.put(factory, standIn);
-                all.checkBeforeCommit(standIn::requireNoWrite);
+                BeginHooks.of(manager)
+                        .or(() -> BeginHooks.of(manager.getJpaDialect()))
+                        .ifPresent(standIn.connection::skips);
                 if (open != null) {
                     rememberAll(open, true);
                 }
             }
-            all.bind(factory, standIn, () -> {});
+            all.bind(factory, standIn, standIn.connection.bind());
         }
         return !standIns.isEmpty();
+    }
+
+    /** The sessions of two factories do not share a connection. */
+    private @Nullable DataSource unlessShared(@Nullable DataSource source) {
+        return source == null
+                || standIns.values().stream().anyMatch(other -> other.connection.equals(connections.of(source))) ? null
+                        : source;
+    }
+
+    /** After the commit, stands in where the callbacks need the settings of the run. */
+    void bindThoseWithSettings(StandIns all) {
+        standIns.forEach((factory, standIn) -> {
+            if (standIn.connection.leavesSettings()) {
+                all.bind(factory, standIn, standIn.connection.bind());
+            }
+        });
     }
 
     /** Precedes the commit and each inner transaction, so that a thread never waits for a second connection. */
@@ -103,16 +131,25 @@ final class Entities implements TransactionSynchronization {
                 .forEach(reader -> keys.forEach(key -> refresh(reader, key)));
     }
 
-    /** Neither a repetition nor a later flush may find the changes of a run that is undone. */
-    @Override
-    public void afterCompletion(int status) {
+    /**
+     * Precedes the callbacks of the end, which may use the session of open-in-view for a transaction. Neither a repetition
+     * nor a later flush may find the changes of a run that is undone.
+     */
+    void ended(boolean committed) {
         for (ReadingSession standIn : standIns.values()) {
             SessionImplementor session = standIn.session();
-            if (session != null && standIn.isAdopted() && status != STATUS_COMMITTED && hasChanges(session)) {
+            if (session != null && standIn.isAdopted() && !committed && hasChanges(session)) {
                 session.clear();
             }
-            standIn.close();
+            if (standIn.isAdopted() && !standIn.connection.leavesSettings()) {
+                standIn.close();
+            }
         }
+    }
+
+    /** Follows the callbacks of the end. */
+    void close() {
+        standIns.values().forEach(ReadingSession::close);
     }
 
     /** The session of Hibernate in one of the thread's resources; null if that has none. */

@@ -3,10 +3,10 @@ package io.kay.spring.boot.transaction;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.IllegalTransactionStateException;
 
 /**
@@ -14,6 +14,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
  * holds a connection, that is in a read-only transaction, which is always rolled back. The run's thread only.
  */
 final class ReadOnlyUse {
+
+    static final String POSTGRES = "PostgreSQL";
 
     /** The SQL state of a write in a read-only transaction. */
     private static final String READ_ONLY = "25006";
@@ -23,34 +25,61 @@ final class ReadOnlyUse {
 
     private final String origin;
     private @Nullable Connection guarded;
-    private boolean isH2;
+    private @Nullable Savepoint start;
+    private @Nullable String product;
     private boolean wasAutoCommit;
-    private boolean wasReadOnly;
+    private boolean forbidsWrites;
+    private boolean hasSetFlag;
     private boolean hasWritten;
 
     ReadOnlyUse(String origin) {
         this.origin = origin;
     }
 
-    /** Precedes each statement. */
-    void begin(Connection connection) {
-        if (guarded != null) {
+    /**
+     * Precedes each statement.
+     *
+     * @param borrowed whether the connection is used afterwards, and so must keep what was set on it before
+     */
+    void begin(Connection connection, boolean readOnly, boolean borrowed) throws SQLException {
+        boolean first = guarded == null;
+        if (first) {
+            // This comes first, or a lazy proxy would take the flag as a wish for a replica.
+            product = connection.getMetaData().getDatabaseProductName();
+            wasAutoCommit = connection.getAutoCommit();
+            start = borrowed && isPostgres() && !wasAutoCommit ? connection.setSavepoint() : null;
+            guarded = connection;
+            forbidsWrites = false;
+            hasSetFlag = false;
+        }
+        if (readOnly && !forbidsWrites) {
+            forbidWrites(connection, !first || !wasAutoCommit);
+            forbidsWrites = true;
+        }
+        connection.setAutoCommit(false);
+    }
+
+    /**
+     * JDBC's flag cannot change within a transaction. A rollback would end that, but in PostgreSQL it would also undo what
+     * a {@code DataSource} has set on the connection.
+     */
+    private void forbidWrites(Connection connection, boolean inTransaction) throws SQLException {
+        if (inTransaction && isPostgres()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("set transaction read only");
+            }
             return;
         }
-        try {
-            // This comes first, or a lazy proxy would take the flag as a wish for a replica.
-            isH2 = "H2".equals(connection.getMetaData().getDatabaseProductName());
-            wasAutoCommit = connection.getAutoCommit();
-            wasReadOnly = connection.isReadOnly();
-            guarded = connection;
-            if (!wasAutoCommit) {
-                connection.rollback(); // the flag cannot change within a transaction
-            }
-            connection.setReadOnly(true);
-            connection.setAutoCommit(false);
-        } catch (SQLException e) {
-            throw new UncategorizedSQLException("Making a connection read-only", null, e);
+        if (inTransaction) {
+            connection.rollback();
         }
+        hasSetFlag = !connection.isReadOnly();
+        connection.setReadOnly(true);
+    }
+
+    /** Is known once it has begun. */
+    boolean isPostgres() {
+        return POSTGRES.equals(product);
     }
 
     /** Precedes the return of the connection. */
@@ -60,15 +89,26 @@ final class ReadOnlyUse {
         try {
             if (connection != null && !connection.isClosed()) {
                 try {
-                    hasWritten |= isH2 && hasWritten(connection);
+                    hasWritten |= "H2".equals(product) && hasWritten(connection);
                 } finally {
-                    connection.rollback();
-                    connection.setAutoCommit(wasAutoCommit);
-                    connection.setReadOnly(wasReadOnly);
+                    rollBack(connection);
                 }
             }
         } catch (SQLException _) {
             // The connection is broken, which ends its transaction too, and its pool drops it.
+        }
+    }
+
+    private void rollBack(Connection connection) throws SQLException {
+        if (start != null) {
+            connection.rollback(start);
+            connection.releaseSavepoint(start);
+            return;
+        }
+        connection.rollback();
+        connection.setAutoCommit(wasAutoCommit);
+        if (hasSetFlag) {
+            connection.setReadOnly(false);
         }
     }
 
@@ -87,8 +127,8 @@ final class ReadOnlyUse {
     }
 
     /** Adds the ways out to the database's refusal of a write. */
-    Throwable explain(Throwable thrown) {
-        return thrown instanceof SQLException sql && READ_ONLY.equals(sql.getSQLState()) ? refusal(sql) : thrown;
+    Exception explain(SQLException thrown) {
+        return guarded != null && READ_ONLY.equals(thrown.getSQLState()) ? refusal(thrown) : thrown;
     }
 
     @SuppressWarnings("NullAway") // the constructor takes null as no cause

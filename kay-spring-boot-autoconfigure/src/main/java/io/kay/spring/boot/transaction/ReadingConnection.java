@@ -1,102 +1,164 @@
 package io.kay.spring.boot.transaction;
 
-import java.lang.reflect.InvocationTargetException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import javax.sql.DataSource;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.datasource.ConnectionHandle;
-import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.util.ClassUtils;
 
 import io.kay.internal.dispatch.plain.OpenTransaction;
+import io.kay.spring.boot.transaction.ConnectionSettings.Call;
+import io.kay.spring.boot.transaction.ConnectionSettings.Change;
+import io.kay.spring.boot.transaction.ConnectionSettings.Value;
+import io.kay.spring.boot.transaction.SqlText.Setting;
 
 /**
- * What Spring's JDBC gets from a {@code DataSource} within kay's transaction: a connection that runs only queries. A real
- * one is taken for each use, or that of a database's transaction around kay's. The run's thread only.
+ * The connection that Spring's JDBC and Hibernate get within kay's transaction. It runs only queries and settings. A real
+ * one is taken for each use, so that no run holds one while it waits for an actor or for an inner transaction. Its
+ * {@link ConnectionSettings} make those look like one. The run's thread only.
  */
 final class ReadingConnection implements ConnectionHandle {
 
-    private final DataSource source;
-    private final @Nullable ConnectionHolder outer;
-    private final String origin;
-    private final ReadOnlyUse use;
-    private @Nullable Connection proxy;
-    private @Nullable Connection taken;
+    /** Where the real connections come from. */
+    interface Source {
 
-    private ReadingConnection(DataSource source, @Nullable ConnectionHolder outer, String origin) {
+        Connection take() throws SQLException;
+
+        default void giveBack(Connection connection) throws SQLException {
+            connection.close();
+        }
+
+        /** Whether the connection was in use before the run, whose rollback must then leave that use alone. */
+        default boolean isBorrowed() {
+            return false;
+        }
+    }
+
+    private static final Method EXECUTE_PREPARED = ClassUtils.getMethod(PreparedStatement.class, "execute");
+    private static final Method EXECUTE = ClassUtils.getMethod(Statement.class, "execute", String.class);
+
+    final ConnectionSettings settings = new ConnectionSettings();
+    final ReadOnlyUse use;
+    final Connection proxy = (Connection) Proxy.newProxyInstance(Connection.class.getClassLoader(),
+            new Class<?>[] {Connection.class}, this::onConnection);
+
+    private final String origin;
+    private final boolean inOuterTransaction;
+    private final List<ReadingStatement> open = new ArrayList<>(1);
+    private Source source;
+    private @Nullable String skippedHook;
+    private @Nullable Connection taken;
+    private boolean takenHasSettings;
+    private boolean usedBySpring;
+    private int bindings;
+    private OpenTransaction.@Nullable End end;
+
+    /** @param inOuterTransaction whether a database's transaction around kay's has the connection, and keeps its effects */
+    ReadingConnection(Source source, boolean inOuterTransaction, String origin) {
         this.source = source;
-        this.outer = outer;
+        this.inOuterTransaction = inOuterTransaction;
         this.origin = origin;
         this.use = new ReadOnlyUse(origin);
     }
 
-    /** Stands in for each data source. Spring's manager takes the holder for an open transaction, and joins it. */
-    static void bindAll(StandIns standIns, String origin) {
-        Set<DataSource> sources = Collections.newSetFromMap(new IdentityHashMap<>(2));
-        Databases.all(DataSource.class)
-                .forEach(source -> sources.add(
-                        source instanceof TransactionAwareDataSourceProxy aware ? aware.getTargetDataSource()
-                                : source));
-        Databases.all(DataSourceTransactionManager.class).forEach(manager -> sources.add(manager.getDataSource()));
-        sources.remove(null);
-        for (DataSource source : sources) {
-            var connection = new ReadingConnection(source,
-                    TransactionSynchronizationManager.getResource(source) instanceof ConnectionHolder outer ? outer
-                            : null,
-                    origin);
-            standIns.bind(source, new Holder(connection), connection::release);
-            standIns.checkBeforeCommit(connection.use::requireNoWrite);
-        }
+    /** Precedes the first use. */
+    void takeFrom(Source other) {
+        source = other;
     }
 
-    private static final class Holder extends ConnectionHolder {
-
-        Holder(ConnectionHandle connection) {
-            super(connection);
-            setTransactionActive(true);
-            setSynchronizedWithTransaction(true);
-        }
+    /** Refuses all reads, as they would lack what one of the {@link BeginHooks} sets. */
+    void skips(String hook) {
+        skippedHook = hook;
     }
 
     @Override
     public Connection getConnection() {
-        if (proxy == null) {
-            proxy = (Connection) Proxy.newProxyInstance(Connection.class.getClassLoader(),
-                    new Class<?>[] {Connection.class}, this::onConnection);
-        }
+        usedBySpring = true;
         return proxy;
     }
 
     @Override
     public void releaseConnection(Connection used) {
-        release();
+        usedBySpring = false;
+        releaseIfIdle();
     }
 
-    private void release() {
-        if (outer == null) {
-            use.end();
-            JdbcUtils.closeConnection(taken);
+    /** Notes that code of the run begins. The result ends it, and the outermost returns the real connection. */
+    Runnable bind() {
+        bindings++;
+        return () -> {
+            if (--bindings == 0) {
+                release();
+            }
+        };
+    }
+
+    /** From now on statements pass unchecked, as those of the callbacks of a database's transaction do. */
+    void ended(OpenTransaction.End how) {
+        release();
+        end = how;
+    }
+
+    boolean hasEnded() {
+        return end != null;
+    }
+
+    /** Whether the run has committed, and later reads would in Spring find its settings on its connection. */
+    boolean leavesSettings() {
+        return end == OpenTransaction.End.COMMITTED && settings.outlastCommit();
+    }
+
+    /** Whether code of the run executes, and does not use the real connection. */
+    boolean isBetweenReads() {
+        return bindings > 0 && taken == null;
+    }
+
+    void releaseIfIdle() {
+        if (!usedBySpring && open.isEmpty() && !(end == null ? settings.areHardToRepeat() : leavesSettings())) {
+            release();
         }
+    }
+
+    void release() {
+        Connection connection = taken;
         taken = null;
+        takenHasSettings = false;
+        usedBySpring = false;
+        open.clear();
+        if (connection != null && !inOuterTransaction) {
+            use.end();
+            try {
+                source.giveBack(connection);
+            } catch (SQLException _) {
+                // The connection is broken, and its pool drops it.
+            }
+        }
     }
 
     private Connection real() {
+        if (skippedHook != null && isWithinRun()) {
+            throw new IllegalTransactionStateException("SQL is used in " + origin + ", but kay's transaction does not"
+                    + " run " + skippedHook + ", so a read would lack the tenant or whatever else that sets. Read in a"
+                    + " method with @Transactional(propagation = REQUIRES_NEW, readOnly = true), or move that code into"
+                    + " getConnection of a DelegatingDataSource");
+        }
         try {
             if (taken == null) {
-                taken = outer == null ? source.getConnection() : outer.getConnection();
+                taken = source.take();
             }
             return taken;
         } catch (SQLException e) {
@@ -104,39 +166,161 @@ final class ReadingConnection implements ConnectionHandle {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
-    private @Nullable Object onConnection(Object self, Method method, Object @Nullable [] arguments) throws Throwable {
-        return switch (method.getName()) {
-            case "equals" -> arguments != null && self == arguments[0];
-            case "hashCode" -> System.identityHashCode(self);
-            case "toString" -> "the connection of " + origin;
-            case "close" -> {
-                release();
-                yield null;
-            }
-            case "createStatement", "prepareStatement", "prepareCall" -> {
-                Object statement = Objects.requireNonNull(pass(real(), method, arguments));
-                yield Proxy.newProxyInstance(Statement.class.getClassLoader(), new Class<?>[] {method.getReturnType()},
-                        (_, called, given) -> pass(statement, called, given));
-            }
-            default -> pass(real(), method, arguments);
-        };
+    /** While the run waits, the test kit runs listeners on its thread. They are no part of it, and may write. */
+    private boolean isWithinRun() {
+        return end == null && OpenTransaction.current() != null;
     }
 
-    /** While the run waits, the test kit runs listeners on its thread. They are no part of it, and may write. */
-    private @Nullable Object pass(Object target, Method method, Object @Nullable [] arguments) throws Throwable {
-        String name = method.getName();
-        if (arguments != null && arguments[0] instanceof String sql && OpenTransaction.current() != null
-                && (name.startsWith("prepare") || name.startsWith("execute") || name.equals("addBatch"))) {
+    /** Gives the real connection the settings of the run, within a transaction that will be rolled back. */
+    private void prepare(boolean readOnly) throws SQLException {
+        if (isWithinRun() && !inOuterTransaction && (readOnly || !settings.isEmpty())) {
+            use.begin(real(), readOnly, source.isBorrowed());
+            if (!takenHasSettings) {
+                settings.repeatOn(real());
+            }
+            takenHasSettings = true;
+        } else if (leavesSettings() && !takenHasSettings) {
+            settings.commitOn(real());
+            takenHasSettings = true;
+        }
+    }
+
+    /** What a statement sets, and how. */
+    private record Effect(Setting setting, Value value) {
+
+        static final Effect NONE = new Effect(Setting.NONE, Value.CONSTANT);
+    }
+
+    /** Precedes each text of SQL, and throws if the run must not execute it. */
+    private Effect admit(String sql) throws SQLException {
+        if (isWithinRun()) {
             var _ = SqlText.requireQuery(sql, origin);
-            if (outer == null && !SqlText.onlyDraws(sql)) {
-                use.begin(real());
+        }
+        if (!isWithinRun() || inOuterTransaction || SqlText.onlyDraws(sql)) {
+            prepare(false);
+            return Effect.NONE;
+        }
+        Setting own = SqlText.ofStatement(sql, origin);
+        prepare(true);
+        Set<String> functions = SqlText.functionsOfStatement(sql);
+        // Other databases do not show their functions alike. A query without a table may be there for an effect.
+        Setting called = use.isPostgres() ? SqlFunctions.setBy(functions, real(), origin)
+                : functions.isEmpty() || SqlText.readsTable(sql) ? Setting.NONE : Setting.TRANSACTION;
+        return new Effect(own.or(called),
+                own == Setting.NONE ? Value.FUNCTION : SqlText.computesValue(sql) ? Value.COMPUTED : Value.CONSTANT);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
+    private @Nullable Object onConnection(Object self, Method method, Object @Nullable [] arguments) throws Throwable {
+        Call call = new Call(method, arguments);
+        try {
+            return switch (method.getName()) {
+                case "equals" -> self == call.arguments().getFirst();
+                case "hashCode" -> System.identityHashCode(self);
+                case "toString" -> "the connection of " + origin;
+                case "close" -> {
+                    releaseConnection(proxy);
+                    yield null;
+                }
+                case "isClosed" -> taken != null && taken.isClosed();
+                case "getWarnings", "clearWarnings" -> taken == null ? null : call.on(taken);
+                case "createStatement", "prepareStatement", "prepareCall" -> statement(call);
+                case "getSchema", "getCatalog", "getClientInfo", "setSchema", "setCatalog", "setClientInfo" ->
+                    property(call);
+                default -> call.on(real());
+            };
+        } catch (SQLException e) {
+            throw use.explain(e);
+        }
+    }
+
+    private @Nullable Object property(Call call) throws SQLException {
+        try {
+            prepare(true);
+            Object result = call.on(real());
+            if (call.method().getName().startsWith("set") && isWithinRun() && !inOuterTransaction) {
+                settings.add(new Change(call, List.of()), Setting.SESSION, Value.CONSTANT);
+            }
+            return result;
+        } finally {
+            releaseIfIdle();
+        }
+    }
+
+    private Object statement(Call creation) throws SQLException {
+        try {
+            String sql = sqlOf(creation);
+            Effect effect = sql != null ? admit(sql) : Effect.NONE;
+            var statement = new ReadingStatement(creation, Objects.requireNonNull(creation.on(real())), effect);
+            open.add(statement);
+            return Proxy.newProxyInstance(Statement.class.getClassLoader(),
+                    new Class<?>[] {creation.method().getReturnType()}, statement);
+        } finally {
+            releaseIfIdle();
+        }
+    }
+
+    private static @Nullable String sqlOf(Call call) {
+        return !call.arguments().isEmpty() && call.arguments().getFirst() instanceof String sql ? sql : null;
+    }
+
+    /** Checks the texts that a statement is given, and notes each execution that sets something. */
+    private final class ReadingStatement implements InvocationHandler {
+
+        private final Call creation;
+        private final Object target;
+        private final Effect prepared;
+        private final List<Call> parameters = new ArrayList<>(0);
+
+        ReadingStatement(Call creation, Object target, Effect prepared) {
+            this.creation = creation;
+            this.target = target;
+            this.prepared = prepared;
+        }
+
+        @Override
+        @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
+        public @Nullable Object invoke(Object self, Method method, Object @Nullable [] arguments) throws Throwable {
+            Call call = new Call(method, arguments);
+            String name = method.getName();
+            try {
+                if (name.equals("equals")) {
+                    return self == call.arguments().getFirst();
+                } else if (name.startsWith("execute") || name.equals("addBatch")) {
+                    return execute(call);
+                } else if (prepared.setting != Setting.NONE && method.getDeclaringClass() != Statement.class
+                        && (name.startsWith("set") || name.startsWith("register"))) {
+                    noteParameter(call);
+                }
+                return call.on(target);
+            } catch (SQLException e) {
+                throw use.explain(e);
+            } finally {
+                if (name.equals("close") && open.remove(this)) {
+                    releaseIfIdle();
+                }
             }
         }
-        try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw use.explain(e.getTargetException());
+
+        private void noteParameter(Call call) {
+            if (call.arguments().stream().anyMatch(value -> value instanceof InputStream || value instanceof Reader)) {
+                throw new IllegalTransactionStateException("A SQL statement that may change a setting has a stream as a"
+                        + " parameter, but " + origin + " has kay's transaction, which executes it again before each"
+                        + " later read. Pass a String or a byte[]");
+            }
+            parameters.add(call);
+        }
+
+        private @Nullable Object execute(Call call) throws SQLException {
+            String sql = sqlOf(call);
+            Effect effect = sql != null ? admit(sql) : prepared;
+            Object result = call.on(target);
+            if (effect.setting != Setting.NONE && !call.method().getName().matches("execute.*Batch")) {
+                List<Call> calls = new ArrayList<>(parameters);
+                calls.add(sql != null ? new Call(EXECUTE, List.of(sql)) : new Call(EXECUTE_PREPARED, List.of()));
+                settings.add(new Change(creation, calls), effect.setting, effect.value);
+            }
+            return result;
         }
     }
 }

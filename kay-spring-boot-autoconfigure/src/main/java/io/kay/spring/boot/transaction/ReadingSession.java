@@ -1,27 +1,25 @@
 package io.kay.spring.boot.transaction;
 
 import java.lang.reflect.Proxy;
-import java.util.function.UnaryOperator;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
-import org.hibernate.ConnectionAcquisitionMode;
-import org.hibernate.ConnectionReleaseMode;
-import org.hibernate.SessionEventListener;
-import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
-import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
-import org.hibernate.resource.jdbc.spi.StatementInspector;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
 
-import io.kay.internal.dispatch.plain.OpenTransaction;
-
 /**
- * What Spring's JPA gets from a factory of Hibernate within kay's transaction: a session without a transaction, which
- * holds a connection only while it reads. The run's thread only.
+ * What Spring's JPA gets from a factory of Hibernate within kay's transaction: a session without a transaction, on a
+ * {@link ReadingConnection}. As in a transaction of JPA, Spring's JDBC shares that connection, and so gets those that the
+ * session would take. The run's thread only.
  */
-final class ReadingSession extends EntityManagerHolder {
+final class ReadingSession extends EntityManagerHolder implements ReadingConnection.Source {
 
     /** Spring opens a session of its own for a holder that is made without one. */
     private static final EntityManager NOT_YET = (EntityManager) Proxy
@@ -29,21 +27,31 @@ final class ReadingSession extends EntityManagerHolder {
                 throw new IllegalStateException("The session is not opened yet");
             });
 
+    final ReadingConnection connection;
     private final EntityManagerFactory factory;
-    private final String origin;
     private final boolean adopted;
-    private final ReadOnlyUse use;
     private @Nullable EntityManager opened;
+    private @Nullable SessionConnection inserted;
     private boolean closed;
 
-    /** @param ofThread the session of open-in-view; null to open one at the first use */
-    ReadingSession(EntityManagerFactory factory, @Nullable EntityManager ofThread, String origin) {
+    /**
+     * @param ofThread the session of open-in-view; null to open one at the first use
+     * @param shared the data source whose connection it shares with Spring's JDBC; null if there is none
+     */
+    ReadingSession(EntityManagerFactory factory, @Nullable EntityManager ofThread, @Nullable DataSource shared,
+            ReadingConnections connections) {
         super(NOT_YET);
         this.factory = factory;
-        this.origin = origin;
         this.adopted = ofThread != null;
-        this.use = new ReadOnlyUse(origin);
-        this.opened = ofThread == null ? null : guarded(ofThread);
+        this.connection = shared == null ? connections.add(this) : connections.of(shared);
+        // Such a proxy would hand the session the very connection that is being supplied.
+        if (!(factory instanceof EntityManagerFactoryInfo info
+                && info.getDataSource() instanceof TransactionAwareDataSourceProxy)) {
+            connection.takeFrom(this);
+        }
+        if (ofThread != null) {
+            use(ofThread);
+        }
         setTransactionActive(true);
         setSynchronizedWithTransaction(true);
     }
@@ -51,58 +59,34 @@ final class ReadingSession extends EntityManagerHolder {
     @Override
     public EntityManager getEntityManager() {
         if (opened == null) {
-            opened = guarded(open());
+            use(factory.createEntityManager());
         }
-        return opened;
+        return Objects.requireNonNull(opened);
     }
 
-    /**
-     * Spring has Hibernate hold each connection until its session ends, which only a session with options avoids. That
-     * one would lack the filters that the application enables in new sessions.
-     */
-    private EntityManager open() {
-        EntityManager usual = factory.createEntityManager();
-        if (usual.unwrap(SessionImplementor.class).getLoadQueryInfluencers().hasEnabledFilters()) {
-            return usual;
-        }
-        usual.close();
-        SessionFactoryImplementor hibernate = factory.unwrap(SessionFactoryImplementor.class);
-        StatementInspector own = hibernate.getSessionFactoryOptions().getStatementInspector();
-        UnaryOperator<String> onlyQueries = sql -> {
-            var _ = SqlText.requireQuery(sql, origin);
-            return own == null ? sql : own.inspect(sql);
-        };
-        return hibernate.withOptions()
-                .connectionHandling(ConnectionAcquisitionMode.AS_NEEDED, ConnectionReleaseMode.AFTER_TRANSACTION)
-                .statementInspector(onlyQueries)
-                .openSession();
+    private void use(EntityManager entities) {
+        inserted = new SessionConnection(entities.unwrap(SessionImplementor.class), connection);
+        opened = entities;
     }
 
-    /** A session cannot lose a listener, so that of open-in-view keeps one that does nothing. */
-    @SuppressWarnings("serial") // it is never serialized
-    private EntityManager guarded(EntityManager entities) {
-        SessionImplementor session = entities.unwrap(SessionImplementor.class);
-        session.addEventListeners(new SessionEventListener() {
-
-            @Override
-            public void jdbcPrepareStatementStart() {
-                if (!closed && OpenTransaction.current() != null && !session.isTransactionInProgress()) {
-                    use.begin(session.getJdbcCoordinator().getLogicalConnection().getPhysicalConnection());
-                }
-            }
-
-            @Override
-            public void jdbcConnectionReleaseStart() {
-                use.end();
-            }
-        });
-        return entities;
+    private SessionConnection inserted() {
+        var _ = getEntityManager();
+        return Objects.requireNonNull(inserted);
     }
 
-    /** Throws if a query has written. */
-    void requireNoWrite() {
-        use.end();
-        use.requireNoWrite();
+    @Override
+    public Connection take() throws SQLException {
+        return inserted().take();
+    }
+
+    @Override
+    public void giveBack(Connection used) throws SQLException {
+        inserted().giveBack(used);
+    }
+
+    @Override
+    public boolean isBorrowed() {
+        return inserted().isBorrowed();
     }
 
     /** Null before its first use. */
@@ -115,21 +99,25 @@ final class ReadingSession extends EntityManagerHolder {
         return adopted;
     }
 
-    /** Gives back what the session of open-in-view holds, unless a stream of results is open. */
+    /** Gives back what the session holds without need. */
     void releaseConnection() {
-        SessionImplementor session = session();
-        if (session != null && !session.isTransactionInProgress()) {
-            LogicalConnectionImplementor connection = session.getJdbcCoordinator().getLogicalConnection();
-            if (connection.isPhysicallyConnected() && !connection.getResourceRegistry().hasRegisteredResources()) {
-                var _ = connection.manualDisconnect();
-            }
+        if (inserted != null && !closed) {
+            connection.releaseIfIdle();
+            inserted.releaseBorrowed();
         }
     }
 
     /** Closes what it has opened, and what Spring has put into this holder. */
     void close() {
+        if (closed) {
+            return;
+        }
         closed = true;
-        use.end();
+        if (inserted != null && adopted && connection.leavesSettings()) {
+            inserted.restoreWithSettings();
+        } else if (inserted != null) {
+            inserted.restore();
+        }
         entityManager = adopted ? null : opened;
         closeAll();
     }

@@ -35,8 +35,8 @@ import io.kay.internal.dispatch.plain.OpenTransaction;
 
 /**
  * Spring's callbacks for one attempt, such as those of {@code @TransactionalEventListener}. They are bound to the thread
- * while its method, its lambda or they themselves run, and are kept here in between. So no JDBC connection is held during
- * the commit. The attempt's thread only.
+ * while its method, its lambda or they themselves run, and are kept here in between. So the attempt holds no JDBC connection
+ * during the commit. The attempt's thread only.
  */
 final class Synchronizations implements OpenTransaction.Listener {
 
@@ -56,6 +56,8 @@ final class Synchronizations implements OpenTransaction.Listener {
     final @Nullable Entities entities;
     final StandIns standIns = new StandIns();
 
+    /** Null without Spring's JDBC. */
+    private final @Nullable ReadingConnections connections;
     private final String origin;
     private final String name;
     private final boolean readOnly;
@@ -101,7 +103,8 @@ final class Synchronizations implements OpenTransaction.Listener {
         this.name = PREFIX + origin;
         this.readOnly = attempt.isReadOnly();
         this.inputs = inputs;
-        this.entities = HIBERNATE ? new Entities(origin) : null;
+        this.connections = JDBC ? new ReadingConnections(origin, standIns) : null;
+        this.entities = HIBERNATE && connections != null ? new Entities(origin, connections) : null;
     }
 
     private static boolean isPresent(String type) {
@@ -157,7 +160,9 @@ final class Synchronizations implements OpenTransaction.Listener {
             Binding own = new Binding(List.copyOf(kept), name, readOnly, null, true);
             kept.clear();
             own.resume();
-            if (!ended) {
+            if (ended) {
+                bindThoseWithSettings();
+            } else {
                 bindStandIns();
             }
             return code.get();
@@ -177,11 +182,21 @@ final class Synchronizations implements OpenTransaction.Listener {
     }
 
     private void bindStandIns() {
-        if (JDBC) {
-            ReadingConnection.bindAll(standIns, origin);
+        if (connections != null) {
+            connections.bindAll(entities == null ? List.of() : Entities.dataSources());
         }
         if (entities != null && entities.bindAll(standIns)) {
             registerSynchronization(entities);
+        }
+    }
+
+    /** In Spring, the callbacks of a commit still have its connection, with the tenant that the transaction has named. */
+    private void bindThoseWithSettings() {
+        if (connections != null) {
+            connections.bindThoseWithSettings();
+        }
+        if (entities != null) {
+            entities.bindThoseWithSettings(standIns);
         }
     }
 
@@ -222,9 +237,21 @@ final class Synchronizations implements OpenTransaction.Listener {
     public void ended(OpenTransaction.End end) {
         ended = true;
         try {
+            if (connections != null) {
+                connections.ended(end);
+            }
+            if (entities != null) {
+                entities.ended(end == OpenTransaction.End.COMMITTED);
+            }
             caches.values().forEach(cache -> cache.end(end));
         } finally {
-            complete(end);
+            try {
+                complete(end);
+            } finally {
+                if (entities != null) {
+                    entities.close();
+                }
+            }
         }
     }
 

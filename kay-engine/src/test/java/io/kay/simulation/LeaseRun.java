@@ -30,7 +30,7 @@ import io.kay.simulation.Tally.Marks;
  * beside a former owner that has not noticed. The episodes only arrange what happens; a {@link CallHistory} judges it.
  *
  * <p>The clocks keep the assumption of {@link Lease}, and go to its limit. No monotonic clock is faster than the true time,
- * and no clock is more than a tenth slower. Beyond that, an episode disturbs either wall clocks or monotonic ones, and more
+ * and no clock is more than a fifth slower. Beyond that, an episode disturbs either wall clocks or monotonic ones, and more
  * than a lease passes before the next.
  */
 final class LeaseRun implements AutoCloseable {
@@ -38,8 +38,8 @@ final class LeaseRun implements AutoCloseable {
     private static final int MOST_STEPS = 200_000;
     private static final int NONE = -1;
     private static final long MILLIS = 1_000_000;
-    private static final int SLOWEST = ProcessClocks.EXACT * 9 / 10;
-    private static final int FASTEST_WALL = ProcessClocks.EXACT * 11 / 10;
+    private static final int SLOWEST = ProcessClocks.EXACT * 4 / 5;
+    private static final int FASTEST_WALL = ProcessClocks.EXACT * 6 / 5;
 
     private final SplittableRandom random;
     private final Set<LeaseEvent> seen = EnumSet.noneOf(LeaseEvent.class);

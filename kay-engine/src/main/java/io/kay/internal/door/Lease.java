@@ -11,7 +11,8 @@ import io.kay.internal.guard.Invariants;
  * Lets the owner of one claim answer reads without asking the store. Any thread.
  *
  * <p>By the rules below, a read that finds the lease valid has missed no change of a successor. That assumes one thing:
- * during a lease, one of the owner's two clocks is at most a tenth slower than the monotonic clock of its successor.
+ * during a lease, one of the owner's two clocks is at most a fifth slower than the monotonic clock of its successor.
+ * chrony slews a clock by up to a twelfth, and may slow one machine while it speeds up the other.
  * Writes never depend on it, as the store fences each of them.
  *
  * <p>It asserts what one process can know: a lease never begins in the future, the wait outlasts a lease by such a slow
@@ -22,7 +23,7 @@ import io.kay.internal.guard.Invariants;
  *     began before any claim that the statement did not see.
  * <li>A read checks the lease after it has read, by the monotonic clock and by the wall clock. From half of the lease
  *     on, it also asks for a renewal.
- * <li>A successor runs no turn and makes no commit for 560 ms after its claim. It downloads and restores meanwhile.
+ * <li>A successor runs no turn and makes no commit for 630 ms after its claim. It downloads and restores meanwhile.
  * <li>An owner that stops ends its lease, and records a release ({@code LeaseNote}). Its successor then does not wait.
  *     It records none before its own wait is over, or two quick claims would skip the first lease.
  * </ol>
@@ -32,8 +33,8 @@ public final class Lease {
 
     /** It is no setting, as a successor must know it. */
     public static final Duration LENGTH = Duration.ofMillis(500);
-    /** Outlasts a lease by a clock that is a tenth slower. */
-    public static final Duration WAIT = Duration.ofMillis(560);
+    /** Outlasts a lease by a clock that is a fifth slower. */
+    public static final Duration WAIT = Duration.ofMillis(630);
 
     private static final Duration RENEWAL_AGE = LENGTH.dividedBy(2);
 
@@ -103,8 +104,8 @@ public final class Lease {
         this.used = used;
         this.waits = waits;
         long wait = waits ? WAIT.toNanos() : 0;
-        assert !waits || Duration.ofNanos(wait - wait / 10).compareTo(LENGTH) >= 0
-                : Invariants.broken("the wait outlasts a lease whose clock is a tenth slower");
+        assert !waits || Duration.ofNanos(wait - wait / 5).compareTo(LENGTH) >= 0
+                : Invariants.broken("the wait outlasts a lease whose clock is a fifth slower");
         this.freeAt = clocks.now().nanos + wait;
     }
 

@@ -144,7 +144,7 @@ record Sight(Step step, long view, boolean copiesLargeValues, @Nullable List<Lon
     void heard(List<Long> report, long now) {
         if (isWhole() && !report.isEmpty()) {
             long quiet = report.getFirst();
-            check(now - (quiet - quiet / 16)); // its clock may run faster
+            check(now - (quiet - quiet / 5)); // this clock may be a fifth slower than that one, as for a lease
         }
         for (int i = 1; i < report.size(); i += 2) {
             requireSame(Math.toIntExact(report.get(i)), report.get(i + 1));

@@ -77,17 +77,30 @@ class LeaseTest implements Lease.Clocks {
     }
 
     @Test
+    void theLeaseOfAnOwnerWhoseClocksAreAFifthSlowerIsOverWhenItsSuccessorBegins() {
+        Lease ofOwner = granted();
+        LeaseTest successor = new LeaseTest();
+        long claimed = successor.nanos;
+
+        new Lease(successor, true, true).awaitPredecessors();
+        long byOwner = (successor.nanos - claimed) / MILLISECOND * 4 / 5;
+        pass(byOwner, byOwner);
+
+        assertThat(ofOwner.check()).isEqualTo(OVER);
+    }
+
+    @Test
     void aSuccessorWaitsAlsoWithoutALeaseOfItsOwnAndReleasesOnlyAfterwards() {
         Lease lease = new Lease(this, false, true);
         long claimed = nanos;
         lease.grant(now());
         assertThat(lease.check()).isEqualTo(OVER);
-        pass(559, 5_000);
+        pass(629, 5_000);
         assertThat(lease.end()).isFalse();
 
         lease.awaitPredecessors();
 
-        assertThat(nanos - claimed).isEqualTo(560 * MILLISECOND);
+        assertThat(nanos - claimed).isEqualTo(630 * MILLISECOND);
         assertThat(lease.end()).isTrue();
     }
 }

@@ -13,7 +13,7 @@
  *
  * <p>A start downloads the state, checks by a dry run that it can read it, and claims it. The claim fences the former
  * owner, whether that is dead, frozen or running. Its calls fail with {@code Another system has taken over domain}, and
- * its health stays down. Unless it has stopped normally, the start then waits 560 ms for its lease to end.
+ * its health stays down. Unless it has stopped normally, the start then waits 630 ms for its lease to end.
  *
  * <p>The builder's {@code build()} claims at once. For an {@code Engine} bean of your own, use
  * {@code buildUnclaimed()}. In Spring, kay claims when the context starts: after all beans are made, the constructors

@@ -25,8 +25,8 @@ import io.kay.subscription.SubscriptionLostException;
  *       connects again. An {@code EventSource} would give up at the status 503. Any other failure is passed on.
  *   <li>When the instance dies, the last event has the name and the id {@code kay-end}. A client that comes back with
  *       this id gets the status 204, and reaches no controller. After any other end, the client may come back.
- *   <li>A {@code String} arrives as it is, and any other value as JSON. A carriage return in a {@code String} fails
- *       the stream, as the format cannot carry one. Put such a text into a record.
+ *   <li>A {@code String} arrives as it is, and any other value as JSON. Each line break in a {@code String}
+ *       arrives as a line feed, as the format cannot carry a carriage return. A text in a record keeps it.
  *   <li>All streams end when the application begins to stop, because a graceful shutdown would wait for them.
  * </ul>
  *

@@ -73,17 +73,15 @@ final class Events {
                 : null;
     }
 
-    /** A client drops one blank at the beginning of each line, so one is added unless Spring writes it. */
+    /**
+     * A client drops one blank at the beginning of each line, so one is added unless Spring writes it. A carriage
+     * return ends a line too, and arrives as a line feed.
+     */
     static Object withExactText(Object element, String text) {
-        if (text.contains("\r")) {
-            throw new IllegalArgumentException("The text of an event has a carriage return at index "
-                    + text.indexOf('\r') + ", which server-sent events cannot carry. Put the text into a record, "
-                    + "which is sent as JSON, or replace the carriage returns");
-        }
         if (SPRING_PADS) {
             return element;
         }
-        String padded = (text.startsWith(" ") ? " " : "") + text.replace("\n ", "\n  ");
+        String padded = (text.startsWith(" ") ? " " : "") + text.replaceAll("\r\n?", "\n").replace("\n ", "\n  ");
         if (!(element instanceof ServerSentEvent<?> event)) {
             return padded;
         }

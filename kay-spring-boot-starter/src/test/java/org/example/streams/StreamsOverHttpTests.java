@@ -223,11 +223,22 @@ class StreamsOverHttpTests {
         assertThat(next(stream)).isEqualTo(new Event("kay-end", "kay-end", ""));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/texts/", "/bare-texts/"})
+    void aCarriageReturnInATextArrivesAsALineFeedAndBeginsNoField(String way) throws Exception {
+        BufferedReader stream = open(way + name);
+
+        rooms.of(name).say("a\r\n b\r\rid: kay-end\r");
+        rooms.of(name).say("next");
+
+        assertThat(next(stream).data()).isEqualTo("a\n b\n\nid: kay-end\n");
+        assertThat(next(stream).data()).isEqualTo("next");
+    }
+
     @Test
-    void aCarriageReturnIsRefusedInATextAndArrivesInARecord() throws Exception {
+    void aCarriageReturnArrivesInARecord() throws Exception {
         rooms.of(name).say("a\r\nb");
 
-        assertThat(get(request("/texts/" + name)).statusCode()).isEqualTo(500);
         assertThat(next(open("/events/" + name)).data()).isEqualTo("{\"number\":1,\"text\":\"a\\r\\nb\"}");
     }
 

@@ -63,14 +63,9 @@ record GivenSettings(Environment environment, List<DeclaredProperty> declared, b
     List<String> setIn(String name) {
         return declared.stream()
                 .filter(property -> property.name().equals(name) || property.name().startsWith(name + "."))
-                .filter(property -> values(property).stream().anyMatch(value -> !value.isBlank() && !isLink(value)))
+                .filter(property -> values(property).stream().anyMatch(value -> !value.isBlank()))
                 .map(DeclaredProperty::name)
                 .toList();
-    }
-
-    /** For a service named kay-cluster, Kubernetes puts such a value into {@code KAY_CLUSTER_PORT}. */
-    static boolean isLink(String value) {
-        return value.matches("(tcp|udp|sctp)://.*");
     }
 
     /** The name of a property, and where it was set. */

@@ -27,8 +27,6 @@ import org.springframework.core.env.StandardEnvironment;
  */
 final class UnknownProperties {
 
-    /** What Kubernetes sets for a service, which may well be named kay-cluster. */
-    private static final Pattern SERVICE_LINK = Pattern.compile("_SERVICE_(HOST|PORT)|_PORT_\\d+_(TCP|UDP|SCTP)");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)[:}]");
     /** What YAML makes of a line below kay that has an equals sign, or no blank after its colon. */
     private static final Pattern RUN_TOGETHER = Pattern.compile("(?s)([\\w.-]+)\\s*[=:].*");
@@ -129,7 +127,7 @@ final class UnknownProperties {
         if (value.isBlank() && names().anyMatch(known -> known.startsWith(name + "."))) {
             return true; // a group in YAML whose lines are all comments
         }
-        return variable && (GivenSettings.isLink(value) || SERVICE_LINK.matcher(variable(name)).find()
+        return variable && (ServiceLinks.isLink(variable(name), value)
                 || (name.startsWith("kay.") && names().noneMatch(known -> NameLikeness.beginsAlike(name, known))));
     }
 

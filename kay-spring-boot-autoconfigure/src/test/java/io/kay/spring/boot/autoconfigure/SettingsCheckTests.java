@@ -238,6 +238,7 @@ class SettingsCheckTests {
                 "127.0.0.1", "KAY_CLUSTER_SERVICE_HOST", "127.0.0.1", "KAY_CLUSTER_PORT", "tcp://127.0.0.1:7400",
                 "KAY_CLUSTER_PORT_7400_TCP_PROTO", "tcp", "KAY_STORAGE_PORT", "tcp://127.0.0.1:80",
                 "KAY_STORAGE_SERVICE_PORT_HTTP", "80", "KAY_1", "first"));
+        new ServiceLinks().postProcessEnvironment(environment, new SpringApplication());
         check("");
         assertThat(log).doesNotContain("SettingsCheck");
 

@@ -83,6 +83,7 @@
 
         <spring-boot.version>4.2.1</spring-boot.version>
         <archunit.version>1.5.1</archunit.version>
+        <async-profiler.version>4.6</async-profiler.version>
         <checker-qual.version>4.5.0</checker-qual.version>
         <commons-compress.version>1.28.0</commons-compress.version>
         <ecj.version>3.47.0</ecj.version>
@@ -96,6 +97,7 @@
         <jspecify.version>1.0.1</jspecify.version>
         <microraft.version>0.9</microraft.version>
         <nullaway.version>0.14.4</nullaway.version>
+        <opentelemetry-javaagent.version>2.34.0</opentelemetry-javaagent.version>
         <osmpbf.version>1.6.1</osmpbf.version>
         <protobuf.version>4.37.1</protobuf.version>
         <reactive-streams-tck.version>1.0.4</reactive-streams-tck.version>

@@ -87,6 +87,19 @@
                     <artifactId>lombok</artifactId>
                     <scope>test</scope>
                 </dependency>
+                <!-- AgentsTest starts JVMs with these two agents. -->
+                <dependency>
+                    <groupId>io.opentelemetry.javaagent</groupId>
+                    <artifactId>opentelemetry-javaagent</artifactId>
+                    <version>${opentelemetry-javaagent.version}</version>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>tools.profiler</groupId>
+                    <artifactId>async-profiler</artifactId>
+                    <version>${async-profiler.version}</version>
+                    <scope>test</scope>
+                </dependency>
                 <dependency>
                     <groupId>io.projectreactor</groupId>
                     <artifactId>reactor-core</artifactId>

@@ -4,6 +4,7 @@ module io.kay.core {
     requires jdk.unsupported;
     requires org.jctools.core.jdk11;
     requires org.slf4j;
+    requires static java.instrument;
     requires static java.sql;
     requires static org.jspecify;
 

@@ -5,6 +5,7 @@ module io.kay.engine {
     requires jdk.unsupported;
     requires org.jctools.core.jdk11;
     requires org.slf4j;
+    requires static java.instrument;
     requires static java.sql;
     requires static org.jspecify;
     requires static org.reactivestreams;

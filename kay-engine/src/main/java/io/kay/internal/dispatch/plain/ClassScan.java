@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -34,13 +35,20 @@ import io.kay.annotation.Key;
 import io.kay.internal.guard.ActorClasses;
 import io.kay.internal.guard.UserCode;
 
-/** What the class files of a plain actor class say about its fields. Any thread. */
+/**
+ * What the class files of a plain actor class say about its fields. What makes handlers fast rests on the code that runs
+ * instead, which an agent may have changed. Any thread.
+ */
 public final class ClassScan {
 
     private static final ClassValue<ClassScan> OF_CLASSES = new ClassValue<>() {
         @Override
         protected ClassScan computeValue(Class<?> type) {
-            return new ClassScan(type);
+            ClassScan scan = new ClassScan(type, ActorClasses::file);
+            scan.requireConstantInitializers();
+            scan.requireOwnFields();
+            scan.findRunningCode(Agents.present());
+            return scan;
         }
     };
     private static final Map<String, MethodScan> OF_OBJECT =
@@ -55,19 +63,34 @@ public final class ClassScan {
     private final Set<MethodScan> construction = new LinkedHashSet<>();
     /** By the name of its setter, the path of each field that only kay sets. */
     private final Map<String, String> refusedSetters = new HashMap<>();
-    private final boolean codeMayDiffer = Agents.whyCodeMayDiffer().isPresent();
+    private final Function<Class<?>, Optional<ClassModel>> code;
     private boolean complete = !OF_OBJECT.isEmpty();
+    /** The scan of the code that runs. It is this one if no agent shows other code. */
+    private ClassScan running = this;
+    private Optional<String> whyCodeIsHidden = Optional.empty();
 
-    private ClassScan(Class<?> type) {
+    private ClassScan(Class<?> type, Function<Class<?>, Optional<ClassModel>> code) {
         this.type = type;
+        this.code = code;
         ActorClasses.fields(type).forEach(field -> fields.put(field.getName(), field));
         methods.put(Object.class, OF_OBJECT);
         add(type);
         followConstructor(type,
                 MethodType.methodType(void.class, ActorClasses.constructor(type).getParameterTypes())
                         .descriptorString());
-        requireConstantInitializers();
-        requireOwnFields();
+    }
+
+    private void findRunningCode(Agents agents) {
+        whyCodeIsHidden = agents.whyCodeIsHidden();
+        if (agents.loaded() != null) {
+            running = new ClassScan(type, agents::code);
+            if (!running.complete) {
+                whyCodeIsHidden = Optional.of("an agent may have changed " + type.getSimpleName());
+            } else if (escapes(running.construction) || captures(running.construction)) {
+                whyCodeIsHidden =
+                        Optional.of("an agent lets the constructor of " + type.getSimpleName() + " hand out this");
+            }
+        }
     }
 
     /** Throws an {@link IllegalStateException} if the class uses its fields in a way that cannot work. */
@@ -77,7 +100,7 @@ public final class ClassScan {
 
     private void add(@Nullable Class<?> next) {
         if (next != null && !methods.containsKey(next)) {
-            Optional<ClassModel> file = ActorClasses.file(next);
+            Optional<ClassModel> file = code.apply(next);
             complete &= file.isPresent();
             methods.put(next, file.map(found -> scan(next, found)).orElse(Map.of()));
             owners.add(next.getName().replace('.', '/'));
@@ -97,14 +120,14 @@ public final class ClassScan {
 
     /** Whether the constructor only fills fields, so that nobody can tell if it runs again with the same arguments. */
     public boolean hasTrivialConstructor() {
-        return complete && !codeMayDiffer && construction.stream()
+        return complete && whyCodeIsHidden.isEmpty() && running.construction.stream()
                 .allMatch(method -> method.isConstructor() && method.onlyFillsFields(fields.keySet()));
     }
 
     /** Finds what the methods with a name can do. The index of a field among the given ones is its bit. */
     public FieldUse use(String handler, List<String> numbered) {
-        Set<MethodScan> reached = reach(handler);
-        if (!complete || codeMayDiffer || reached.isEmpty() || escapes(reached)) {
+        Set<MethodScan> reached = running.reach(handler);
+        if (!complete || whyCodeIsHidden.isPresent() || reached.isEmpty() || escapes(reached)) {
             return FieldUse.ALL;
         }
         long reads = 0;
@@ -125,7 +148,7 @@ public final class ClassScan {
      * it reach the field is {@linkplain FieldUse#open open}, and so has new objects anyway.
      */
     public boolean handsOutRandom() {
-        return methods.values()
+        return running.methods.values()
                 .stream()
                 .flatMap(declared -> declared.values().stream())
                 .anyMatch(it -> it.handsOutRandom);
@@ -133,8 +156,18 @@ public final class ClassScan {
 
     /** Why the methods with a name get all fields, as a clause for users. */
     Optional<String> whyAllFields(String method) {
-        return escapes(reach(method)) ? Optional.of(type.getSimpleName() + "." + method + " hands out this")
-                : codeMayDiffer ? Agents.whyCodeMayDiffer() : Optional.empty();
+        String path = type.getSimpleName() + "." + method;
+        return escapes(reach(method)) ? Optional.of(path + " hands out this")
+                : escapes(running.reach(method)) ? Optional.of("an agent lets " + path + " hand out this")
+                        : whyCodeIsHidden;
+    }
+
+    /** Why the running code of the methods with a name may change one of some fields, as a clause for users. */
+    Optional<String> whyChanging(String method, List<String> names) {
+        return whyCodeIsHidden.or(() -> names.stream()
+                .filter(name -> running.mayChange(method, name))
+                .findFirst()
+                .map(name -> method + " may change " + name));
     }
 
     /** Whether the methods with a name may change a field. Unlike {@link #use}, this disregards agents. */
@@ -175,14 +208,17 @@ public final class ClassScan {
 
     /** Whether a method always assigns or clears a field first, so that its result never depends on the old value. */
     boolean replaces(Method method, String name) {
-        String signature = method.getName()
-                + MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString();
+        return replaces(method.getName()
+                + MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString(), name);
+    }
+
+    private boolean replaces(String signature, String name) {
         MethodScan scan = methods.values()
                 .stream()
                 .flatMap(declared -> Stream.ofNullable(declared.get(signature)))
                 .findFirst()
                 .orElse(null);
-        if (scan == null || !complete || escapes(reach(method.getName()))) {
+        if (scan == null || !complete || escapes(reach(scan.name()))) {
             return false;
         }
         Set<String> users = new HashSet<>(scan.calls);
@@ -318,14 +354,17 @@ public final class ClassScan {
                     + " uses this field of another object, but a reference has no state; call a method of it");
         }
         Field field = field(access.name());
-        if (access.writes() && !(method.isConstructor() && methods.containsKey(member))
-                && (field.isAnnotationPresent(Key.class) || field.getName().equals("id")
-                        || List.of(World.class, Alarm.class, External.class).contains(field.getType()))) {
+        if (access.writes() && !(method.isConstructor() && methods.containsKey(member)) && isSetByKay(field)) {
             if (!method.isSetterOf(field)) {
                 throw assignment(path(access), where);
             }
             refusedSetters.put(method.name(), path(access));
         }
+    }
+
+    private static boolean isSetByKay(Field field) {
+        return field.isAnnotationPresent(Key.class) || field.getName().equals("id")
+                || List.of(World.class, Alarm.class, External.class).contains(field.getType());
     }
 
     /** Throws if a setter assigns the key or the like. The start lets that pass, as tools write one for each field. */
@@ -355,11 +394,7 @@ public final class ClassScan {
         if (field == null) {
             return null;
         }
-        UserCode.Outcome<Object> value = construction.stream()
-                .flatMap(method -> ofState(method).stream())
-                .filter(access -> access.name().equals(name))
-                .findFirst()
-                .map(access -> Objects.requireNonNull(access.constant()).as(field.getType()))
+        UserCode.Outcome<Object> value = initializer(name).map(constant -> constant.as(field.getType()))
                 .orElse(new UserCode.Outcome<>(null, null));
         if (!complete || !value.returned()) {
             throw new IllegalStateException(
@@ -368,6 +403,14 @@ public final class ClassScan {
                     value.failure());
         }
         return value.value();
+    }
+
+    private Optional<Constant> initializer(String name) {
+        return construction.stream()
+                .flatMap(method -> ofState(method).stream())
+                .filter(access -> access.name().equals(name))
+                .findFirst()
+                .map(MethodScan.Access::constant);
     }
 
     /** The names of all fields that are state, or that kay sets. */

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 import io.kay.Fate;
 import io.kay.internal.dispatch.ActorTypeDefinition;
@@ -43,16 +42,20 @@ public final class HandlerScan {
             return Optional.empty();
         }
         HandlerScan scan = OF_ACTORS.get(type.type());
-        return scan.copies.computeIfAbsent(type.handled().get(handler).type(),
-                message -> Agents.whyCodeMayDiffer()
-                        .or(() -> scan.run(finder -> new ArgumentScan(finder).requireOnlyReads(message))));
+        return scan.copies.computeIfAbsent(type.handled().get(handler).type(), message -> {
+            Agents agents = Agents.present();
+            return agents.whyCodeIsHidden()
+                    .or(() -> run(
+                            () -> new ArgumentScan(new MethodFinder(scan.actor, agents::code))
+                                    .requireOnlyReads(message)));
+        });
     }
 
     /** Why a handler may call another instance. */
     public static Optional<String> whyCalling(ActorTypeDefinition<?> type, int handler) {
         HandlerScan scan = OF_ACTORS.get(type.type());
         return scan.calls.computeIfAbsent(type.handled().get(handler).type(),
-                message -> scan.run(finder -> new CallScan(finder).requireNoCall(message)));
+                message -> run(() -> new CallScan(new MethodFinder(scan.actor)).requireNoCall(message)));
     }
 
     /** Why a handler may change one of some fields, or end its instance. Empty only if it provably does neither. */
@@ -64,20 +67,14 @@ public final class HandlerScan {
         if (methods.isEmpty() || !new MethodFinder(type.type()).isCall(message)) {
             return Optional.of("its message is a record");
         }
-        return Agents.whyCodeMayDiffer()
-                .or(() -> methods.stream()
-                        .flatMap(method -> whyChanging(type.type(), method, fields).stream())
-                        .findFirst());
+        return methods.stream().flatMap(method -> whyChanging(type.type(), method, fields).stream()).findFirst();
     }
 
     private static Optional<String> whyChanging(Class<?> actor, Method method, List<String> fields) {
         if (method.getReturnType().isAssignableFrom(Fate.class)) {
             return Optional.of(method.getName() + " may end its instance");
         }
-        return fields.stream()
-                .filter(field -> ClassScan.of(actor).mayChange(method.getName(), field))
-                .findFirst()
-                .map(field -> method.getName() + " may change " + field);
+        return ClassScan.of(actor).whyChanging(method.getName(), fields);
     }
 
     /** Why a public method of a plain class gets all fields, and not only those that it uses. */
@@ -114,9 +111,9 @@ public final class HandlerScan {
         return CALLS.contains(name) || (name.equals("create") && !descriptor.endsWith(")Lio/kay/Id;"));
     }
 
-    private Optional<String> run(Consumer<MethodFinder> scan) {
+    private static Optional<String> run(Runnable scan) {
         try {
-            scan.accept(new MethodFinder(actor));
+            scan.run();
             return Optional.empty();
         } catch (MethodFinder.Finding finding) {
             return Optional.ofNullable(finding.getMessage());

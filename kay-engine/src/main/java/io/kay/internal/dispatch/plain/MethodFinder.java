@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ final class MethodFinder {
     private static final int MOST_METHODS = 500;
 
     final Class<?> actor;
+    private final Function<Class<?>, Optional<ClassModel>> code;
     private final Map<Class<?>, List<MethodModel>> files = new HashMap<>();
     private int entered;
 
@@ -51,8 +54,14 @@ final class MethodFinder {
         }
     }
 
+    /** Finds them in the class files. */
     MethodFinder(Class<?> actor) {
+        this(actor, ActorClasses::file);
+    }
+
+    MethodFinder(Class<?> actor, Function<Class<?>, Optional<ClassModel>> code) {
         this.actor = actor;
+        this.code = code;
     }
 
     /** Whether a message is the record that the processor has made of a public method. */
@@ -125,7 +134,7 @@ final class MethodFinder {
     }
 
     List<MethodModel> methods(Class<?> type) {
-        return files.computeIfAbsent(type, _ -> ActorClasses.file(type)
+        return files.computeIfAbsent(type, _ -> code.apply(type)
                 .map(ClassModel::methods)
                 .orElseThrow(() -> new Finding("kay cannot read the class file of " + type.getSimpleName())));
     }

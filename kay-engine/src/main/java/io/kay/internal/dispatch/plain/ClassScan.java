@@ -13,6 +13,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,8 @@ import io.kay.World;
 import io.kay.annotation.Key;
 import io.kay.internal.guard.ActorClasses;
 import io.kay.internal.guard.UserCode;
+import io.kay.internal.row.form.ValueType;
+import io.kay.internal.row.form.ValueTypes;
 
 /**
  * What the class files of a plain actor class say about its fields. What makes handlers fast rests on the code that runs
@@ -53,6 +56,10 @@ public final class ClassScan {
     };
     private static final Map<String, MethodScan> OF_OBJECT =
             ActorClasses.file(Object.class).map(file -> scan(Object.class, file)).orElse(Map.of());
+
+    /** Such a field is never null, whatever its annotations say. */
+    private static final Set<Class<?>> CONTAINERS =
+            Set.of(Optional.class, Collection.class, List.class, Set.class, Map.class);
 
     private final Class<?> type;
     private final Map<String, Field> fields = new HashMap<>();
@@ -411,6 +418,44 @@ public final class ClassScan {
                 .filter(access -> access.name().equals(name))
                 .findFirst()
                 .map(MethodScan.Access::constant);
+    }
+
+    /**
+     * Throws if an initializer gives null to a field that cannot hold it, so that a new instance would have a zero or an
+     * empty text instead. The compiler sees only the literal, and not a constant that was read from the environment.
+     */
+    void requireInitialValues() {
+        for (Field field : ActorClasses.fields(type)) {
+            if (field.getType().isPrimitive() || isSetByKay(field) || !isInitializedWithNull(field)) {
+                continue;
+            }
+            ValueType stored = ValueTypes.ofField(field, type);
+            boolean isContainer =
+                    CONTAINERS.contains(field.getType()) && !(stored.present() instanceof ValueType.Converted);
+            if ((isContainer || !(stored instanceof ValueType.Option)) && !eachBirthReplaces(field.getName())) {
+                throw new IllegalStateException(type.getSimpleName() + "." + field.getName()
+                        + ": its initializer gives null in this process, but the field cannot hold null; "
+                        + (isContainer ? "let the initializer give an empty " + field.getType().getSimpleName()
+                                : "annotate the field with @Nullable, or let the initializer give a value"));
+            }
+        }
+    }
+
+    private boolean isInitializedWithNull(Field field) {
+        return initializer(field.getName()).filter(constant -> !constant.equals(Constant.NULL))
+                .map(constant -> constant.as(field.getType()))
+                .filter(value -> value.returned() && value.value() == null)
+                .isPresent();
+    }
+
+    private boolean eachBirthReplaces(String name) {
+        List<String> births = methods.values()
+                .stream()
+                .flatMap(declared -> declared.entrySet().stream())
+                .filter(method -> method.getValue().isSpawn())
+                .map(Map.Entry::getKey)
+                .toList();
+        return !births.isEmpty() && births.stream().allMatch(birth -> replaces(birth, name));
     }
 
     /** The names of all fields that are state, or that kay sets. */

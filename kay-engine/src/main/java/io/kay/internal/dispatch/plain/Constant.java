@@ -6,6 +6,7 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDesc;
+import java.lang.constant.ConstantDescs;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -27,6 +28,9 @@ import io.kay.internal.guard.UserCode;
  */
 final class Constant {
 
+    /** The literal. A field that is initialized with it counts as having no initializer. */
+    static final Constant NULL = new Constant(() -> null);
+
     private final UserCode.Call<Object> value;
     /** What the initializer of an array stores in it, by index. */
     private final Map<Constant, Constant> elements = new LinkedHashMap<>();
@@ -36,6 +40,9 @@ final class Constant {
     }
 
     static Constant literal(Class<?> user, ConstantDesc literal) {
+        if (literal.equals(ConstantDescs.NULL)) {
+            return NULL;
+        }
         return new Constant(() -> literal instanceof ClassDesc type ? load(user, type)
                 : literal instanceof Number || literal instanceof String ? literal : null);
     }

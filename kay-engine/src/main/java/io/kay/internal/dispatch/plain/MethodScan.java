@@ -36,6 +36,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.annotation.Spawn;
 import io.kay.sim.SeededRandom;
 
 /**
@@ -287,6 +288,14 @@ final class MethodScan extends MethodFlow<Object> {
                 && (name().equals(field.getName()) || name().equalsIgnoreCase("set" + field.getName()))
                 && method.methodType().stringValue().startsWith("(" + field.getType().descriptorString() + ")")
                 && method.findAttribute(Attributes.exceptions()).isEmpty();
+    }
+
+    /** Reflection does not show this annotation. */
+    boolean isSpawn() {
+        return method.findAttribute(Attributes.runtimeInvisibleAnnotations())
+                .stream()
+                .flatMap(marks -> marks.annotations().stream())
+                .anyMatch(mark -> mark.className().equalsString(Spawn.class.descriptorString()));
     }
 
     boolean isConstructor() {

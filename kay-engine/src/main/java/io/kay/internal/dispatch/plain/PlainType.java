@@ -84,6 +84,7 @@ public final class PlainType<A> {
                     + " from what kay-processor has seen. Compile it again. If another processor writes that,"
                     + " put it before kay-processor");
         }
+        ClassScan.of(actors.type()).requireInitialValues();
     }
 
     /** A reference has no beans for the constructor. So it is made as deserialization makes objects, and Spring its proxies. */

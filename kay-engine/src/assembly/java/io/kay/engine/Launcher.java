@@ -20,6 +20,7 @@ import io.kay.SnapshotSettings;
 import io.kay.api.Internal;
 import io.kay.dispatch.Dependencies;
 import io.kay.internal.dispatch.ActorTypeDefinition;
+import io.kay.internal.dispatch.ActorTypeDefinitions;
 import io.kay.internal.dispatch.plain.CallChecks;
 import io.kay.internal.engine.Execution;
 import io.kay.internal.extension.DryRunCheck;
@@ -63,6 +64,7 @@ public final class Launcher {
     private LongConsumer allocations = _ -> {};
     private @Nullable CallChecks callChecks;
     private PublishingSetup publishing = PublishingSetup.NONE;
+    private boolean disposable;
 
     Launcher(UserSettings chosen) {
         this.chosen = chosen;
@@ -90,6 +92,11 @@ public final class Launcher {
     /** Whether the state will lie in a store. */
     public boolean hasStore() {
         return chosen.store != null || claimed != null;
+    }
+
+    /** Says that the directory has only the state of a developer, which may be lost. */
+    public void disposableState() {
+        disposable = true;
     }
 
     /** Has the arguments of calls checked. */
@@ -323,7 +330,14 @@ public final class Launcher {
         }
     }
 
+    private boolean keepsState() {
+        return !isReadOnly() && !execution.isVirtual() && (hasStore() || (chosen.snapshots != null && !disposable));
+    }
+
     private Settings settings(boolean dryRun) {
+        if (keepsState()) {
+            chosen.types.keySet().forEach(ActorTypeDefinitions::requireChecked);
+        }
         int spread = chosen.partitions > 0 ? chosen.partitions
                 : Integer.highestOneBit(2 * (chosen.workers > 0 ? chosen.workers : cores) - 1);
         int running = chosen.workers > 0 ? chosen.workers : defaultWorkers;

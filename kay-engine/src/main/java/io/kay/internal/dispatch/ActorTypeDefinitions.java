@@ -69,6 +69,20 @@ public final class ActorTypeDefinitions {
         DefinitionCheck.require(definition);
     }
 
+    /**
+     * Refuses a type whose code the processor could not check. A system calls it if it keeps its state.
+     *
+     * @throws IllegalStateException if the definition is {@link UncheckedCode}
+     */
+    public static void requireChecked(ActorTypeDefinition<?> definition) {
+        if (definition.getClass().isAnnotationPresent(UncheckedCode.class)) {
+            throw new IllegalStateException(definition.type().getName() + " was built by a compiler that shows kay no"
+                    + " initializers and method bodies, such as Eclipse's, so it could store wrong values. Make a clean"
+                    + " build with javac, by Maven or Gradle. In development, set kay.storage=memory, or"
+                    + " kay.snapshot.discard-on-mismatch=true with a directory (builder: no snapshots and no store)");
+        }
+    }
+
     /** Whether the instances of an actor class or trait live in pages of browsers. */
     public static boolean livesInPages(Class<?> type) {
         return type.isAnnotationPresent(InBrowser.class);

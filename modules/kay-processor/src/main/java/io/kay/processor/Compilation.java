@@ -80,7 +80,7 @@ final class Compilation {
         this.keyPlacement = new KeyPlacement(mirrors, diagnostics);
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
         this.findings = new Findings(mirrors, sources, environment);
-        this.plainChecks = new PlainChecks(mirrors, sources, findings, environment.getFiler());
+        this.plainChecks = new PlainChecks(mirrors, sources, findings);
         this.actorReader = new ActorReader(mirrors, diagnostics, sources);
         this.plainReader = new PlainReader(mirrors, diagnostics, sources);
         this.textLimits = new TextLimitWriter(mirrors, environment);

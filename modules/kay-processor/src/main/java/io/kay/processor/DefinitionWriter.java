@@ -22,6 +22,8 @@ import com.palantir.javapoet.TypeSpec;
  */
 final class DefinitionWriter {
 
+    private static final ClassName UNCHECKED = ClassName.get("io.kay.internal.dispatch", "UncheckedCode");
+
     private final Mirrors mirrors;
     private final ActorModel actor;
     private final ClassName name;
@@ -57,6 +59,9 @@ final class DefinitionWriter {
                 .addMethod(dispatcher())
                 .addType(new RowWriter(mirrors, actor, elements, undo).write(buffers))
                 .addType(new DispatcherWriter(mirrors, actor, undo, buffers).write());
+        if (mirrors.trees() == null) {
+            definition.addAnnotation(UNCHECKED);
+        }
         actor.inBrowser().ifPresent(authority -> definition.addMethod(authority("inBrowser", authority)));
         actor.fromBrowser().ifPresent(authority -> definition.addMethod(authority("fromBrowser", authority)));
         actor.key().map(key -> new KeyWriter(actor, key)).ifPresent(key -> {

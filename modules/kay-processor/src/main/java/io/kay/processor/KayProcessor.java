@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each file that it writes has one originating element. Nevertheless Gradle is not told that the processor is
  * incremental. Gradle wraps the environment of incremental processors, and the checks of method bodies need javac's.
+ * Code that is generated without those checks is marked, and the engine keeps no state for it.
  */
 @SupportedAnnotationTypes("*")
 @SupportedOptions({PageFiles.OPTION, PagePermissions.OPTION, PageProgramWriter.OPTION, UnrepeatableCallScanner.OPTION})
@@ -42,22 +43,15 @@ public final class KayProcessor extends AbstractProcessor {
         int version = version(environment.getSourceVersion());
         if (version >= OLDEST) {
             compilation = new Compilation(environment);
-            checksBodies = checkMethodBodies(environment, compilation);
+            checksBodies = Javac.trees(environment) != null;
+            if (checksBodies) {
+                MethodBodyCheck.install(environment, compilation);
+            }
         } else {
             environment.getMessager()
                     .printMessage(Kind.ERROR, "kay needs Java " + OLDEST + ", but this is compiled for Java " + version
                             + "; set the property maven.compiler.release (or java.version) in Maven, or the"
                             + " toolchain in Gradle, to " + OLDEST + " or later");
-        }
-    }
-
-    private static boolean checkMethodBodies(ProcessingEnvironment environment, Compilation compilation) {
-        try {
-            MethodBodyCheck.install(environment, compilation);
-            return true;
-        } catch (IllegalArgumentException | LinkageError e) {
-            // Not javac: mistakes in method bodies are refused at run time instead.
-            return false;
         }
     }
 

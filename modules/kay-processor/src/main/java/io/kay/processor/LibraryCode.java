@@ -2,6 +2,7 @@ package io.kay.processor;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.Instruction;
@@ -30,7 +31,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import javax.annotation.processing.Filer;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
@@ -38,7 +38,6 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.TypeMirror;
 import javax.tools.JavaFileObject;
-import javax.tools.StandardLocation;
 
 /**
  * Reads from class files what a method of a library or of another module does. It follows static methods, constructors
@@ -62,7 +61,6 @@ final class LibraryCode {
     private static final Set<Opcode> SUMS = Set.of(Opcode.IADD, Opcode.LADD, Opcode.ISUB, Opcode.LSUB);
 
     private final Mirrors mirrors;
-    private final Filer filer;
     private final Map<String, Optional<ClassModel>> classes = new HashMap<>();
     private final Map<String, Set<String>> supertypes = new HashMap<>();
     private final Map<List<Object>, Reach> known = new HashMap<>();
@@ -78,9 +76,8 @@ final class LibraryCode {
 
     private record VirtualCall(String owner, String name, String parameters) {}
 
-    LibraryCode(Mirrors mirrors, Filer filer) {
+    LibraryCode(Mirrors mirrors) {
         this.mirrors = mirrors;
-        this.filer = filer;
     }
 
     /** Whether the class of a method is compiled already. Of the JDK and kay, only static methods are of interest. */
@@ -120,6 +117,9 @@ final class LibraryCode {
                     .stream()
                     .map(parameter -> descriptor(mirrors.types().erasure(parameter.asType())))
                     .collect(Collectors.joining("", "(", ")"));
+            if (load(owner).isEmpty() && !NOT_FOLLOWED.matcher(owner).matches()) {
+                classes.put(owner, asFoundByCompiler(Members.declaring(method)));
+            }
             Walk walk = new Walk();
             if (isVirtual) {
                 made.forEach(walk::make);
@@ -315,14 +315,27 @@ final class LibraryCode {
 
     /** Bypasses javac's own loading, which warns of each optional dependency that a library lacks. */
     private Optional<ClassModel> load(String name) {
-        return NOT_FOLLOWED.matcher(name).matches() ? Optional.empty() : classes.computeIfAbsent(name, _ -> {
-            try (InputStream in =
-                    filer.getResource(StandardLocation.CLASS_PATH, "", name + ".class").openInputStream()) {
-                return Optional.of(ClassFile.of().parse(in.readAllBytes()));
-            } catch (IOException | IllegalArgumentException | UnsupportedOperationException _) {
-                return Optional.empty();
-            }
-        });
+        return NOT_FOLLOWED.matcher(name).matches() ? Optional.empty()
+                : classes.computeIfAbsent(name,
+                        _ -> mirrors.compiled().read(name + ".class").flatMap(LibraryCode::parse));
+    }
+
+    /** A build tool may give javac classes that it shows to no processor by their paths. */
+    private Optional<ClassModel> asFoundByCompiler(TypeElement type) {
+        try (InputStream in = mirrors.elements().getFileObjectOf(type).openInputStream()) {
+            return parse(in.readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("kay cannot read the class file of " + type + ", and so cannot check"
+                    + " the handlers that use it; make a clean build", e);
+        }
+    }
+
+    private static Optional<ClassModel> parse(byte[] file) {
+        try {
+            return Optional.of(ClassFile.of().parse(file));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // no JVM could load it either
+        }
     }
 
     private static String internalName(ClassDesc type) {

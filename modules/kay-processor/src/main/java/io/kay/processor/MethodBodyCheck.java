@@ -1,10 +1,10 @@
 package io.kay.processor;
 
+import java.util.Objects;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
 import javax.tools.Diagnostic;
 
-import com.sun.source.util.JavacTask;
 import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
 import com.sun.source.util.TreePath;
@@ -12,7 +12,7 @@ import com.sun.source.util.Trees;
 
 /**
  * Checks the bodies of methods after the compiler has attributed them, when all processors are done. Only javac lets a
- * processor do so. With other compilers, the same mistakes are refused at run time.
+ * processor do so.
  */
 final class MethodBodyCheck implements TaskListener {
 
@@ -28,7 +28,7 @@ final class MethodBodyCheck implements TaskListener {
 
     private MethodBodyCheck(ProcessingEnvironment environment, Compilation compilation) {
         this.warnsOfUnrepeatable = !"ignore".equals(environment.getOptions().get(UnrepeatableCallScanner.OPTION));
-        this.trees = Trees.instance(environment);
+        this.trees = Objects.requireNonNull(Javac.trees(environment));
         this.mirrors = new Mirrors(environment);
         this.dropped = new DroppedResults(mirrors);
         this.scopedTypes = new HandlerScopedTypes(mirrors);
@@ -38,14 +38,9 @@ final class MethodBodyCheck implements TaskListener {
         this.sources = compilation.sources();
     }
 
-    /**
-     * Begins to listen.
-     *
-     * @throws IllegalArgumentException if the compiler is not javac
-     * @throws LinkageError if the compiler is not javac
-     */
+    /** Begins to listen to javac. */
     static void install(ProcessingEnvironment environment, Compilation compilation) {
-        JavacTask.instance(environment).addTaskListener(new MethodBodyCheck(environment, compilation));
+        Javac.task(environment).addTaskListener(new MethodBodyCheck(environment, compilation));
     }
 
     @Override

@@ -35,17 +35,23 @@ final class Mirrors {
     private final Elements elements;
     private final Types types;
     private final @Nullable Trees trees;
+    private final CompiledFiles compiled;
 
     Mirrors(ProcessingEnvironment environment) {
         this.elements = environment.getElementUtils();
         this.types = environment.getTypeUtils();
         this.trees = Javac.trees(environment);
+        this.compiled = new CompiledFiles(environment);
     }
 
     /** The syntax trees, null if the compiler is not javac. */
     @Nullable
     Trees trees() {
         return trees;
+    }
+
+    CompiledFiles compiled() {
+        return compiled;
     }
 
     Elements elements() {

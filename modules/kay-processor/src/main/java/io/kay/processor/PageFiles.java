@@ -1,7 +1,6 @@
 package io.kay.processor;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,13 +12,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import javax.annotation.processing.Filer;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.ElementFilter;
-import javax.tools.StandardLocation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +31,7 @@ final class PageFiles {
     static final String OPTION = "kay.typescript";
 
     /** A package: javac finds nothing below META-INF of a jar. */
-    private static final String RUNTIME = "io.kay.browser";
+    private static final String RUNTIME = "io/kay/browser/";
     private static final List<String> RUNTIME_FILES = List.of("kay.d.ts", "kay.js", "actors.js", "connection.js",
             "frames.js", "link.js", "reconnect.js", "schema.js", "values.js");
     /** Only for pages with actors written in Java. */
@@ -44,7 +41,6 @@ final class PageFiles {
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
     private final MessageReader messageReader;
-    private final Filer filer;
     private final @Nullable String folder;
     private final boolean hasJava;
     /** By name, with a class of this compilation to report at. */
@@ -55,7 +51,6 @@ final class PageFiles {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
         this.messageReader = messageReader;
-        this.filer = environment.getFiler();
         this.folder = environment.getOptions().get(OPTION);
         this.hasJava = environment.getOptions().containsKey(PageProgramWriter.OPTION);
     }
@@ -160,15 +155,14 @@ final class PageFiles {
 
     private void copyRuntime(List<String> files, Path target, TypeElement where) {
         for (String file : files) {
-            try (InputStream in =
-                    filer.getResource(StandardLocation.CLASS_PATH, RUNTIME, file).openInputStream()) {
-                write(target.resolve(file), in.readAllBytes(), where);
-            } catch (IOException e) {
+            Optional<byte[]> content = mirrors.compiled().read(RUNTIME + file);
+            if (content.isEmpty()) {
                 diagnostics.error(where,
                         "The option " + OPTION + " needs " + file + " of kay-browser; add the dependency"
                                 + " io.kay:kay-browser");
                 return;
             }
+            write(target.resolve(file), content.get(), where);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import javax.annotation.processing.Filer;
 import javax.lang.model.element.TypeElement;
 
 import com.sun.source.util.TreePath;
@@ -16,13 +15,13 @@ final class PlainChecks {
     private final NeverNull neverNull;
     private final RepeatedEffectCheck repeatedEffects;
 
-    PlainChecks(Mirrors mirrors, Sources sources, Findings findings, Filer filer) {
+    PlainChecks(Mirrors mirrors, Sources sources, Findings findings) {
         this.mirrors = mirrors;
         this.sources = sources;
         this.findings = findings;
         this.parts = new ActorParts(mirrors);
         this.neverNull = new NeverNull(mirrors, parts);
-        this.repeatedEffects = new RepeatedEffectCheck(mirrors, parts, new LibraryCode(mirrors, filer), findings);
+        this.repeatedEffects = new RepeatedEffectCheck(mirrors, parts, new LibraryCode(mirrors), findings);
     }
 
     /** Whether a class is a plain one, or shows by its key that plain classes in other builds will extend it. */

@@ -1,14 +1,12 @@
 package io.kay.processor;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import javax.annotation.processing.Filer;
@@ -78,7 +76,7 @@ final class WaiverFiles {
     /** Writes the files after the last check. An outdated one is emptied, because not every compiler can delete it. */
     void write() {
         compiled.forEach((file, lines) -> {
-            if (!lines.isEmpty() || read(StandardLocation.CLASS_OUTPUT, file).isPresent()) {
+            if (!lines.isEmpty() || mirrors.compiled().readOutput(file).isPresent()) {
                 try (OutputStream out =
                         filer.createResource(StandardLocation.CLASS_OUTPUT, "", file).openOutputStream()) {
                     out.write(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
@@ -91,16 +89,11 @@ final class WaiverFiles {
     }
 
     private List<String> read(String file) {
-        return read(StandardLocation.CLASS_OUTPUT, file).or(() -> read(StandardLocation.CLASS_PATH, file))
+        return mirrors.compiled()
+                .readOutput(file)
+                .or(() -> mirrors.compiled().read(file))
+                .map(bytes -> new String(bytes, StandardCharsets.UTF_8).lines().toList())
                 .orElse(List.of());
-    }
-
-    private Optional<List<String>> read(StandardLocation location, String file) {
-        try (InputStream in = filer.getResource(location, "", file).openInputStream()) {
-            return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList());
-        } catch (IOException | IllegalArgumentException | UnsupportedOperationException _) {
-            return Optional.empty(); // an IDE may not offer the location at all
-        }
     }
 
     /** A parameter goes by its position, as a class file may lack its name. */

@@ -24,6 +24,7 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
 
 import io.kay.fixtures.Checkout;
 
@@ -45,7 +46,7 @@ final class Compiler {
     private final Path temp;
     private final List<String> options = new ArrayList<>();
     private final List<Path> classPath = new ArrayList<>();
-    private boolean inModule;
+    private final List<Path> modulePath = new ArrayList<>();
     private final List<Processor> processors = new ArrayList<>(List.of(new KayProcessor()));
 
     /** @param temp a directory for classes, deleted by the test that owns it */
@@ -103,8 +104,9 @@ final class Compiler {
     }
 
     /** Has the sources be those of a module, which sees the engine as the module {@code io.kay.engine}. */
-    Compiler inModule() {
-        inModule = true;
+    Compiler inModule(Path... otherModules) {
+        modulePath.add(Engine.JAR);
+        modulePath.addAll(List.of(otherModules));
         return this;
     }
 
@@ -121,14 +123,26 @@ final class Compiler {
 
     /** Compiles sources by file name, such as {@code p/Car.java}. */
     Outcome compile(Map<String, String> sources) {
-        List<Path> path = new ArrayList<>(classPath);
-        if (inModule) {
-            options.addAll(List.of("--module-path", Engine.JAR.toString()));
-        } else {
-            path.add(Engine.CLASSES);
+        return compile(sources.entrySet().stream().map(entry -> source(entry.getKey(), entry.getValue())).toList());
+    }
+
+    /** Compiles a file, for options that go by the directory of a source. */
+    Outcome compile(Path file) throws IOException {
+        try (StandardJavaFileManager files =
+                javax.tools.ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null)) {
+            return compile(List.of(files.getJavaFileObjects(file).iterator().next()));
         }
-        return run(sources.entrySet().stream().map(entry -> source(entry.getKey(), entry.getValue())).toList(), path,
-                processors, options, temp);
+    }
+
+    private Outcome compile(List<? extends JavaFileObject> sources) {
+        List<Path> path = new ArrayList<>(classPath);
+        if (modulePath.isEmpty()) {
+            path.add(Engine.CLASSES);
+        } else {
+            options.addAll(List.of("--module-path",
+                    modulePath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+        }
+        return run(sources, path, processors, options, temp);
     }
 
     private static Outcome run(List<? extends JavaFileObject> sources, List<Path> classPath,

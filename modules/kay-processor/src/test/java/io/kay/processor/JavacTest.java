@@ -18,16 +18,40 @@ import javax.lang.model.element.TypeElement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In a compiler that shows no more than the standard interfaces, as Eclipse's, code is generated all the same. */
+/** The checks run behind the proxy of IntelliJ IDEA. Where javac is out of reach, the generated code says so. */
 class JavacTest {
+
+    private static final Map<String, String> CAR = Map.of("p/Car.java", """
+            package p; import io.kay.*; import io.kay.annotation.Receive;
+            @io.kay.annotation.ActorType abstract class Car implements Actor<Car> {
+                abstract int speed();
+                abstract void speed(int value);
+                @Receive void go(Go go, World world) { world.offload(() -> speed()); }
+                record Go() implements Message<Car> {}
+            }
+            """);
+
+    /** A stand-in for the class that the IDE offers to processors. */
+    private static final Map<String, String> WRAPPERS = Map.of("org/jetbrains/jps/javac/APIWrappers.java", """
+            package org.jetbrains.jps.javac;
+            public class APIWrappers {
+                public static Object real;
+                public static <T> T unwrap(Class<? extends T> type, T wrapper) { return type.cast(real); }
+            }
+            """);
 
     @TempDir private Path temp;
 
-    /** Shows our processor an environment that is not javac's. */
+    /** Shows our processor a proxy of javac's environment, whose class comes from some loader. */
     @SupportedAnnotationTypes("*")
-    private static final class Elsewhere extends AbstractProcessor {
+    private static class Wrapping extends AbstractProcessor {
 
         private final KayProcessor ours = new KayProcessor();
+        private final ClassLoader loader;
+
+        Wrapping(ClassLoader loader) {
+            this.loader = loader;
+        }
 
         @Override
         public SourceVersion getSupportedSourceVersion() {
@@ -37,7 +61,7 @@ class JavacTest {
         @Override
         public synchronized void init(ProcessingEnvironment environment) {
             super.init(environment);
-            ours.init((ProcessingEnvironment) Proxy.newProxyInstance(Elsewhere.class.getClassLoader(),
+            ours.init((ProcessingEnvironment) Proxy.newProxyInstance(loader,
                     new Class<?>[] {ProcessingEnvironment.class}, (_, method, arguments) -> {
                         try {
                             return method.invoke(environment, arguments);
@@ -53,27 +77,50 @@ class JavacTest {
         }
     }
 
+    @SupportedAnnotationTypes("*")
+    private static final class AsTheIde extends Wrapping {
+
+        private final ClassLoader ofIde;
+
+        AsTheIde(ClassLoader ofIde) {
+            super(ofIde);
+            this.ofIde = ofIde;
+        }
+
+        @Override
+        public synchronized void init(ProcessingEnvironment environment) {
+            try {
+                ofIde.loadClass("org.jetbrains.jps.javac.APIWrappers").getField("real").set(null, environment);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+            super.init(environment);
+        }
+    }
+
     @Test
-    void whatNeedsTheTreesOfJavacIsLeftOut() throws IOException {
+    void behindTheProxyOfTheIdeBodiesAreChecked() throws IOException {
+        ClassLoader ofIde = Compiler.loader(new Compiler(temp).withoutProcessor().compile(WRAPPERS));
+
+        Compiler.Outcome outcome = new Compiler(temp).withoutProcessor().alongside(new AsTheIde(ofIde)).compile(CAR);
+
+        assertThat(outcome.errors()).isNotEmpty().isEqualTo(new Compiler(temp).compile(CAR).errors());
+        assertThat(outcome.generated("p.Car__ActorType")).doesNotContain("UncheckedCode");
+    }
+
+    @Test
+    void behindAnyOtherProxyTheCodeIsMarkedAsUnchecked() throws IOException {
         Compiler.Outcome outcome = new Compiler(temp).withoutProcessor()
-                .alongside(new Elsewhere())
-                .compile(Map.of("p/Car.java", """
-                        package p; import io.kay.*; import io.kay.annotation.Receive;
-                        @io.kay.annotation.ActorType abstract class Car implements Actor<Car> {
-                            abstract int speed();
-                            abstract void speed(int value);
-                            @Receive void go(Go go, World world) { world.offload(() -> speed()); }
-                            record Go() implements Message<Car> {}
-                        }
-                        """));
+                .alongside(new Wrapping(JavacTest.class.getClassLoader()))
+                .compile(CAR);
 
         assertThat(outcome.all()).isEmpty();
-        assertThat(outcome.hasGenerated("p.Car__ActorType")).isTrue();
+        assertThat(outcome.generated("p.Car__ActorType")).contains("@UncheckedCode");
         assertThat(outcome.generated("p.Car__Codecs")).as("without trees, no accessor is known to be the compiler's")
                 .contains("runsUserCode");
     }
 
-    /** Gradle would wrap the environment as {@link Elsewhere} does, with the same gaps. */
+    /** Gradle would wrap the environment, and offers no way past its wrapper. */
     @Test
     void gradleIsNotToldThatTheProcessorIsIncremental() {
         assertThat(KayProcessor.class.getResource("/META-INF/services/javax.annotation.processing.Processor"))

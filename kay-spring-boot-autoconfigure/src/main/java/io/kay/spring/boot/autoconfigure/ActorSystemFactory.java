@@ -71,6 +71,9 @@ final class ActorSystemFactory {
     ActorSystemBuilder builder(@Nullable Path directory) {
         ActorSystemBuilder builder = new ActorSystemBuilder();
         builder.launcher().callChecks(ApplicationChecks.of(beanFactory));
+        if (StateReset.isOn(beanFactory.getBean(Environment.class))) {
+            builder.launcher().disposableState();
+        }
         apply(builder, directory);
         types.forEach(builder::actorType);
         if (requestIds) {

@@ -32,7 +32,7 @@ final class StateReset {
         }
     }
 
-    private static boolean isOn(Environment environment) {
+    static boolean isOn(Environment environment) {
         return environment.getProperty(NAME, Boolean.class, false);
     }
 

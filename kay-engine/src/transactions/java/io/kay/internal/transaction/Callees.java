@@ -151,6 +151,8 @@ public final class Callees {
         private boolean changed;
         /** Whether it is a first use that has only read, and so leaves no instance. */
         private boolean unused;
+        /** Whether it is a first use whose call claims the unique values in place of its birth. */
+        private boolean callClaims;
 
         Run(Invocation call, Target target, Frame frame, boolean readOnly, boolean ofHandler) {
             this.call = call;
@@ -290,6 +292,8 @@ public final class Callees {
             } finally {
                 site.routing.blocks().release(block);
             }
+            callClaims = unique.exist() && call.question() != null
+                    && parts.firstUse().isImplicit(() -> birth.decode(site.routing.blocks()));
             returned(true);
         }
 
@@ -312,7 +316,10 @@ public final class Callees {
             if (store.tails().hasChangedCompanions()) {
                 throw world.cannot("a new External");
             }
-            for (UniqueValues.Change change : unique.changes(row, born, dies)) {
+            if (born && callClaims) {
+                return;
+            }
+            for (UniqueValues.Change change : unique.changes(row, born || callClaims, dies)) {
                 uniqueChanges = RareLists.with(uniqueChanges, change);
             }
         }

@@ -29,6 +29,7 @@ import io.kay.internal.transaction.rule.UniquePart;
 import io.kay.internal.transaction.rule.UniqueRule;
 import io.kay.internal.turn.Bytes;
 import io.kay.internal.turn.Suspended;
+import io.kay.internal.turn.run.FirstUse;
 import io.kay.transaction.Taken;
 import io.kay.transaction.Unique;
 
@@ -53,10 +54,12 @@ public final class UniqueValues {
     private static final int LISTED_ZEROS = 100;
 
     private final Site site;
+    private final FirstUse firstUse;
     private final List<UniqueRule> rules;
     private final boolean changesInRow;
 
-    public UniqueValues(Site site) {
+    public UniqueValues(Site site, FirstUse firstUse) {
+        this.firstUse = firstUse;
         this.site = site;
         this.rules = UniqueRule.of(site.turn.type().definition());
         rules.forEach(rule -> rule.converters().forEach(ConverterTrial::watch));
@@ -70,8 +73,13 @@ public final class UniqueValues {
         return !rules.isEmpty();
     }
 
+    /** The birth at a first use has only initial values, which are the same for all. So its call claims in its place. */
     void update(int row, boolean dies, Supplier<Frame> frame) {
-        List<Change> changes = changes(row, site.turn.run().isBirth(), dies);
+        boolean isBirth = site.turn.run().isBirth();
+        if (!exist() || (isBirth && firstUse.awaitsCall())) {
+            return;
+        }
+        List<Change> changes = changes(row, isBirth || firstUse.keeps(site.store.id(row)), dies);
         if (!changes.isEmpty()) {
             claim(changes, frame.get());
         }

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** Tells the checks of method bodies which classes, fields and methods belong to a plain actor class. */
 final class ActorParts {
 
+    /** The name of the check that asks for the {@linkplain #holder holders} of values. */
+    static final String COLLECTION_CLASS = "collection-class";
+
     private final Mirrors mirrors;
     private final Set<String> inherited = new HashSet<>();
     private final Set<String> ofEitherStyle = new HashSet<>();
@@ -43,7 +46,7 @@ final class ActorParts {
         mirrors.hierarchy(actor).forEach(type -> inherited.add(type.getQualifiedName().toString()));
         for (VariableElement field : mirrors.variableFields(actor)) {
             for (TypeElement value : new StateValues(mirrors, actor).in(field.asType())) {
-                if (!Waivers.isWaived(field)) {
+                if (!Waivers.isWaived(field, COLLECTION_CLASS)) {
                     holders.putIfAbsent(value.getQualifiedName().toString(), actor.getQualifiedName().toString());
                 }
             }

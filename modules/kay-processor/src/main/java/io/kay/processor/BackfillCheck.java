@@ -32,7 +32,7 @@ import com.palantir.javapoet.TypeName;
  * Reports a {@code @Backfill} that the engine would refuse or ignore. The engine reads that annotation itself
  * ({@code BackfillValue}), and only when it converts stored state, which may first happen in production.
  */
-final class BackfillCheck {
+final class BackfillCheck implements Check<TypeElement> {
 
     private static final ClassName BACKFILL = ClassName.get("io.kay.upgrade", "Backfill");
 
@@ -82,7 +82,8 @@ final class BackfillCheck {
     }
 
     /** Checks the members of any class. */
-    void check(TypeElement type) {
+    @Override
+    public void check(TypeElement type) {
         for (RecordComponentElement component : type.getRecordComponents()) {
             text(component).or(() -> text(component.getAccessor()))
                     .flatMap(text -> problem(text, component.asType(), List.of(component, component.getAccessor())))

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
@@ -19,7 +18,7 @@ import javax.lang.model.util.ElementFilter;
  * Refuses annotations and interfaces that only have an effect on a bean. The instances of an actor type are rows: no
  * proxy surrounds them, and no container calls them.
  */
-record BeanAnnotationCheck(Mirrors mirrors, Findings findings) {
+record BeanAnnotationCheck(Mirrors mirrors, Findings findings) implements Check<TypeElement> {
 
     private static final String SPRING = "org.springframework.";
     private static final String VALUE = SPRING + "beans.factory.annotation.Value";
@@ -117,7 +116,8 @@ record BeanAnnotationCheck(Mirrors mirrors, Findings findings) {
                     "jakarta.inject.Named", "jakarta.inject.Singleton"));
 
     /** Looks at an actor type or trait, at all that it inherits, and at the records that it handles. */
-    void check(TypeElement type) {
+    @Override
+    public void check(TypeElement type) {
         Members members = new Members(mirrors, type);
         for (TypeElement declaring : mirrors.hierarchy(type)) {
             if (name(declaring).startsWith(SPRING)) {

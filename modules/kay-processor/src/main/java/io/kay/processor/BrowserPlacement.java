@@ -5,10 +5,11 @@ import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 
 /** Reports annotations for pages in browsers where they have no meaning. */
-record BrowserPlacement(Mirrors mirrors, Diagnostics diagnostics) {
+record BrowserPlacement(Mirrors mirrors, Diagnostics diagnostics) implements Check<TypeElement> {
 
     /** Looks at any class. */
-    void check(TypeElement type) {
+    @Override
+    public void check(TypeElement type) {
         boolean fromBrowser = mirrors.has(type, Names.FROM_BROWSER);
         boolean isActorType = mirrors.has(type, Names.ACTOR_TYPE);
         boolean isTrait = mirrors.has(type, Names.ACTOR_TRAIT);

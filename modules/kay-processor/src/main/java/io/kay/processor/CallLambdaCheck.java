@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses a lambda that kay records as one call, but that says more than this call. It runs at once on a stand-in,
  * whose methods return 0 or null. What the source leaves in doubt, the engine's {@code LambdaScan} decides at the call.
  */
-record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) {
+record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) implements Check<TreePath> {
 
     /** In each of these methods, a {@code Consumer} or {@code Function} is recorded. It is the last parameter. */
     private static final Pattern RECORDS = Pattern.compile("io\\.kay\\.((Actors|World|plain\\.Calls)"
@@ -74,7 +74,8 @@ record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) {
                 .toList();
     }
 
-    void check(TreePath type) {
+    @Override
+    public void check(TreePath type) {
         SourceIndex.walk(type, path -> recordedBy(path, source, mirrors).forEach(function -> {
             if (function.getLeaf() instanceof LambdaExpressionTree tree && tree.getParameters().size() == 1
                     && source.element(

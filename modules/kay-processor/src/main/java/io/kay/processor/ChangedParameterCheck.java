@@ -10,9 +10,10 @@ import com.sun.source.util.TreePath;
  * Refuses a handler whose last use of a parameter is to change it. Such a change can only be meant for the caller, but
  * the handler has a copy.
  */
-record ChangedParameterCheck(SourceIndex source, ActorParts parts, Findings findings) {
+record ChangedParameterCheck(SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
 
-    void check() {
+    @Override
+    public void check(TreePath topLevel) {
         for (Element parameter : source.used()) {
             if (parameter.getEnclosingElement() instanceof ExecutableElement method
                     && method.getParameters().contains(parameter) && parts.isHandler(method)

@@ -39,7 +39,7 @@ import com.sun.source.util.TreePath;
  * Refuses a collection that goes into state although its class matters. kay stores only the elements: the next call
  * sees a map that is sorted by its keys, or a list or set in the order of insertion.
  */
-record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
+record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
 
     /** The methods whose results do not show the order of their collection. */
     private static final Pattern UNORDERED = Pattern.compile(
@@ -59,11 +59,12 @@ record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts part
     /** What a collection would lose, and how to do without. */
     private record Loss(String what, String wayOut) {}
 
-    void check() {
+    @Override
+    public void check(TreePath topLevel) {
         Stream.concat(source.assigned().stream(), source.used().stream())
                 .distinct()
                 .filter(field -> parts.isState(field)
-                        || (parts.holder(field).isPresent() && !Waivers.isWaived(field)))
+                        || (parts.holder(field).isPresent() && !findings.isWaivedInSource(field)))
                 .forEach(field -> {
                     boolean view = parts.isState(field) && parts.isView(field);
                     source.values(field).forEach(value -> check(field, value, view, new HashSet<>()));

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
-import java.util.stream.Stream;
 import javax.annotation.processing.Filer;
 import javax.annotation.processing.FilerException;
 import javax.annotation.processing.ProcessingEnvironment;
@@ -39,12 +38,9 @@ final class Compilation {
     private final Mirrors mirrors;
     private final Diagnostics diagnostics;
     private final Sources sources = new Sources();
-    private final Findings findings;
-    private final PlainChecks plainChecks;
+    private final Checks checks;
     private final Filer filer;
     private final MessageReader messageReader;
-    private final BrowserPlacement browserPlacement;
-    private final KeyPlacement keyPlacement;
     private final TraitCheck traitCheck;
     private final ActorReader actorReader;
     private final PlainReader plainReader;
@@ -76,11 +72,8 @@ final class Compilation {
         this.filer = environment.getFiler();
         this.messageReader = new MessageReader(mirrors, diagnostics, sources,
                 new UserAccessors(mirrors, environment));
-        this.browserPlacement = new BrowserPlacement(mirrors, diagnostics);
-        this.keyPlacement = new KeyPlacement(mirrors, diagnostics);
         this.traitCheck = new TraitCheck(mirrors, diagnostics, sources);
-        this.findings = new Findings(mirrors, sources, environment);
-        this.plainChecks = new PlainChecks(mirrors, sources, findings);
+        this.checks = new Checks(mirrors, diagnostics, sources, environment);
         this.actorReader = new ActorReader(mirrors, diagnostics, sources);
         this.plainReader = new PlainReader(mirrors, diagnostics, sources);
         this.textLimits = new TextLimitWriter(mirrors, environment);
@@ -88,23 +81,14 @@ final class Compilation {
         this.pageProgram = new PageProgramWriter(mirrors, diagnostics, environment);
         this.pagePermissions = new PagePermissions(mirrors, diagnostics, environment);
         this.unhandledMessages = new UnhandledMessages(mirrors, diagnostics, sources);
-    }
-
-    Findings findings() {
-        return findings;
-    }
-
-    Sources sources() {
-        return sources;
-    }
-
-    PlainChecks plainChecks() {
-        return plainChecks;
+        if (mirrors.trees() != null) {
+            Javac.task(environment).addTaskListener(new AnalysisListener(mirrors, sources, checks));
+        }
     }
 
     void process(RoundEnvironment round) {
         List<TypeElement> types = ready(round);
-        types.forEach(findings.files()::compiles);
+        types.forEach(checks.waivers()::compiles);
         if (types.isEmpty() || writesPlainClassesFirst(types) || hasStaleRecords(types)) {
             return;
         }
@@ -113,15 +97,7 @@ final class Compilation {
                 .forEach(type -> checked.add(type.getQualifiedName().toString()));
         List<MessageDeclaration> found =
                 types.stream().flatMap(type -> MessageDeclaration.of(type, mirrors).stream()).toList();
-        types.forEach(browserPlacement::check);
-        types.forEach(keyPlacement::check);
-        types.forEach(plainReader::checkPlacement);
-        types.forEach(new HiddenPlacement(mirrors, diagnostics, sources)::check);
-        types.forEach(new IndexReader(mirrors, diagnostics, sources)::checkPlacement);
-        types.forEach(new UniquePlacement(mirrors, diagnostics, findings)::check);
-        types.forEach(new BackfillCheck(mirrors, diagnostics)::check);
-        types.forEach(new RequestReader(mirrors, diagnostics)::checkPlacement);
-        new PublishesCheck(mirrors, diagnostics, sources).check(types);
+        checks.run(Checks.Stage.ROUND, types);
         processMessages(found, types.stream()
                 .flatMap(type -> new RefusalReader(mirrors, diagnostics, messageReader).read(type).stream())
                 .toList());
@@ -130,15 +106,6 @@ final class Compilation {
         pageProgram.note(types);
         List<MessageDeclaration> known = known();
         for (TypeElement type : types) {
-            boolean isPlainOrBase = plainChecks.appliesTo(type);
-            if (isPlainOrBase) {
-                plainChecks.checkDeclarations(type);
-            }
-            plainChecks.checkFields(type);
-            if (isPlainOrBase || mirrors.has(type, Names.ACTOR_TRAIT) || mirrors.has(type, Names.ACTOR_TYPE)) {
-                new BeanAnnotationCheck(mirrors, findings).check(type);
-                new EntityAnnotationCheck(mirrors, sources, findings).check(type);
-            }
             if (mirrors.has(type, Names.ACTOR_TRAIT)) {
                 processTrait(type, known);
             }
@@ -189,10 +156,13 @@ final class Compilation {
     void finish() {
         if (diagnostics.count() == 0) {
             pageFiles.write(known());
-            new PlacementCheck(mirrors, findings).check(checked.stream()
+            checks.run(Checks.Stage.DECLARED, checked.stream()
                     .map(mirrors.elements()::getTypeElement)
                     .filter(Objects::nonNull)
                     .toList());
+        }
+        if (mirrors.trees() == null) { // else they are written after the checks of the code
+            checks.waivers().write();
         }
     }
 
@@ -209,11 +179,11 @@ final class Compilation {
                 .filter(type -> !Names.isGenerated(type) || plain.containsKey(type.getQualifiedName().toString()))
                 .filter(type -> !EngineClasses.hasOwnCodecs(type))
                 .forEach(candidates::add);
-        candidates.stream().flatMap(Compilation::withNested).forEach(sources::add);
-        boolean deferred = lombok.defers(candidates.stream().flatMap(Compilation::withNested).toList(), mirrors);
+        candidates.stream().flatMap(Mirrors::withNested).forEach(sources::add);
+        boolean deferred = lombok.defers(candidates.stream().flatMap(Mirrors::withNested).toList(), mirrors);
         List<TypeElement> ready = new ArrayList<>();
         for (TypeElement type : candidates) {
-            List<TypeElement> all = withNested(type).toList();
+            List<TypeElement> all = Mirrors.withNested(type).toList();
             if (deferred || all.stream().anyMatch(unresolvedTypes::mentionedBy)) {
                 waiting.add(type.getQualifiedName().toString());
             } else {
@@ -221,11 +191,6 @@ final class Compilation {
             }
         }
         return ready;
-    }
-
-    private static Stream<TypeElement> withNested(TypeElement type) {
-        return Stream.concat(Stream.of(type),
-                ElementFilter.typesIn(type.getEnclosedElements()).stream().flatMap(Compilation::withNested));
     }
 
     private void processMessages(List<MessageDeclaration> declarations, List<MessageModel> refusals) {
@@ -315,7 +280,7 @@ final class Compilation {
         String name = Names.plain(model.name()).canonicalName();
         plain.put(name, new Plain(type.getQualifiedName().toString(), model.reaches()));
         try (Writer out = filer.createSourceFile(name, type).openWriter()) {
-            out.write(new PlainWriter(mirrors, model).write());
+            out.write(new PlainWriter(mirrors, model, checks.refusalsOfMissing(type)).write());
         } catch (IOException e) {
             diagnostics.error(type, name + ": the generated class cannot be written (" + e.getMessage()
                     + "); check the directory for generated sources");

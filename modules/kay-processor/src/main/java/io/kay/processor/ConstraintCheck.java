@@ -1,8 +1,6 @@
 package io.kay.processor;
 
-import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
@@ -11,19 +9,12 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.type.TypeKind;
-import javax.lang.model.util.ElementFilter;
-
-import com.palantir.javapoet.ClassName;
 
 /**
  * Refuses the constraints of Bean Validation that kay cannot check. It checks those on the state, the arguments and
- * the results of a plain class. As in JPA, those inside a value count only where {@code @Valid} leads to it, so they
- * are no mistake elsewhere.
+ * the results of a plain class. {@link ValueConstraintCheck} looks at those inside values.
  */
-final class ConstraintCheck {
-
-    private static final ClassName VALIDATED = ClassName.get("org.springframework.validation.annotation", "Validated");
+final class ConstraintCheck implements Check<TypeElement> {
 
     private static final String OF_ACCESSOR = "kay validates fields, and no accessors; make it a field of a plain"
             + " class, or throw a RefusedException in the handler";
@@ -42,8 +33,13 @@ final class ConstraintCheck {
         this.places = new Places(mirrors);
     }
 
+    @Override
+    public void check(TypeElement actor) {
+        places.declarations(actor).forEach(member -> checkMember(member, actor));
+    }
+
     /** Looks at a class, a field or a method of an actor type or its supertypes. */
-    void checkMember(Element member, TypeElement actor) {
+    private void checkMember(Element member, TypeElement actor) {
         // A trait or a superclass is judged again with each actor type that has it.
         boolean mayBePlain = mirrors.isPlain(actor) || !mirrors.has(actor, Names.ACTOR_TYPE);
         if (member instanceof ExecutableElement method) {
@@ -68,7 +64,7 @@ final class ConstraintCheck {
                 refuse(method, constraints.onResult(method), actor,
                         "an answer that comes later is not validated; check it before you call world.answer");
             }
-        } else if (places.takesRecord(method) || mirrors.has(method, MigrationCode.MIGRATION)) {
+        } else if (places.takesRecord(method) || mirrors.has(method, Names.MIGRATION)) {
             // BeanAnnotationCheck refuses @Valid on the parameter of a record's handler.
             withParameters(method).forEach(declaration -> refuse(declaration,
                     constraints.on(declaration)
@@ -103,52 +99,11 @@ final class ConstraintCheck {
         return Stream.concat(Stream.of(value), new ValueClasses(mirrors).fields(value).stream());
     }
 
-    /**
-     * Looks at the records that actor types handle. kay does not validate them, but other code may, such as a
-     * controller with {@code @Valid}.
-     *
-     * @param types all classes of the compilation
-     */
-    void checkMessages(List<TypeElement> types) {
-        Set<TypeElement> validated = new HashSet<>();
-        types.stream()
-                .flatMap(type -> ElementFilter.methodsIn(type.getEnclosedElements()).stream())
-                .filter(method -> !places.takesRecord(method))
-                .flatMap(method -> method.getParameters().stream())
-                .forEach(parameter -> constraints.cascade(parameter, mirrors.has(parameter, VALIDATED), validated));
-        types.stream().filter(type -> mirrors.has(type, Names.ACTOR_TYPE)).forEach(actor -> {
-            for (ExecutableElement handler : new Members(mirrors, actor).handlers()) {
-                handler.getParameters()
-                        .stream()
-                        .limit(1)
-                        .filter(message -> places.takesRecord(handler)
-                                && message.asType().getKind() == TypeKind.DECLARED)
-                        .map(message -> mirrors.element(message.asType()))
-                        .filter(record -> !validated.contains(record))
-                        .forEach(record -> refuseMessage(record, handler, actor));
-            }
-        });
-    }
-
-    /** The error stands at the handler, so that one waiver covers a record that another module validates. */
-    private void refuseMessage(TypeElement record, ExecutableElement handler, TypeElement actor) {
-        Stream.<Element>concat(withFields(record), ElementFilter.methodsIn(record.getEnclosedElements()).stream())
-                .filter(declaration -> !findings.waives(declaration)
-                        && !(declaration instanceof ExecutableElement method
-                                && (!Constraints.isProperty(method) || HiddenMarks.isAccessor(method))))
-                .flatMap(declaration -> constraints.on(declaration)
-                        .map(each -> text(declaration, each,
-                                "nothing validates this message; write @Valid on the controller's parameter that takes it, or"
-                                        + " throw a RefusedException in the handler")))
-                .findFirst()
-                .ifPresent(text -> findings.refuse(handler, actor, text));
-    }
-
     private void refuse(Element declaration, Stream<AnnotationMirror> unchecked, TypeElement actor, String reason) {
         unchecked.forEach(constraint -> findings.refuse(declaration, actor, text(declaration, constraint, reason)));
     }
 
-    private static String text(Element declaration, AnnotationMirror constraint, String reason) {
+    static String text(Element declaration, AnnotationMirror constraint, String reason) {
         return Places.path(declaration) + ": @" + name(constraint) + " has no effect, because " + reason;
     }
 

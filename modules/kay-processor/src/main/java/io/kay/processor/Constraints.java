@@ -15,8 +15,10 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.type.WildcardType;
+import javax.lang.model.util.ElementFilter;
 
 import com.palantir.javapoet.ClassName;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the annotations of Bean Validation by its rules. {@code @Valid} counts as a constraint. */
 record Constraints(Mirrors mirrors) {
@@ -64,8 +66,29 @@ record Constraints(Mirrors mirrors) {
 
     /** Adds the user's classes that {@code @Valid} leads to from a declaration, at any depth. */
     void cascade(Element declaration, boolean isMarked, Set<TypeElement> found) {
-        cascade(typeOf(declaration),
-                isMarked || declaration.getAnnotationMirrors().stream().anyMatch(Constraints::isValid), found);
+        cascade(typeOf(declaration), isMarked || leadsOn(declaration, null), found);
+    }
+
+    /**
+     * Whether {@code @Valid} stands on a declaration, or on the getter of a field.
+     *
+     * @param heir the class that may have the getter; null for that of the field
+     */
+    boolean leadsOn(Element declaration, @Nullable TypeElement heir) {
+        return declaration.getAnnotationMirrors().stream().anyMatch(Constraints::isValid)
+                || (declaration.getKind().isField() && getters(heir != null ? heir : Members.declaring(declaration))
+                        .filter(getter -> getter.getSimpleName()
+                                .contentEquals("get" + Names.capitalized(declaration.getSimpleName().toString())))
+                        .flatMap(this::on)
+                        .anyMatch(Constraints::isValid));
+    }
+
+    /** The {@linkplain #isProperty properties} of a class and its supertypes. */
+    Stream<ExecutableElement> getters(TypeElement type) {
+        return mirrors.hierarchy(type)
+                .stream()
+                .flatMap(each -> ElementFilter.methodsIn(each.getEnclosedElements()).stream())
+                .filter(Constraints::isProperty);
     }
 
     private void cascade(TypeMirror type, boolean isMarked, Set<TypeElement> found) {
@@ -85,7 +108,8 @@ record Constraints(Mirrors mirrors) {
         return Stream.concat(type.getAnnotationMirrors().stream(), parts(type).flatMap(Constraints::inside));
     }
 
-    private static Stream<? extends TypeMirror> parts(TypeMirror type) {
+    /** The type arguments of a type, or its elements. */
+    static Stream<? extends TypeMirror> parts(TypeMirror type) {
         return switch (type.getKind()) {
             case DECLARED -> ((DeclaredType) type).getTypeArguments().stream();
             case ARRAY -> Stream.of(((ArrayType) type).getComponentType());

@@ -17,7 +17,7 @@ import com.palantir.javapoet.TypeName;
  * Refuses a converter that kay does not call. It may be meant to encrypt. kay does not begin to call it instead, as
  * the values that are stored already were written without it.
  */
-record ConverterCheck(Mirrors mirrors, Findings findings) {
+record ConverterCheck(Mirrors mirrors, Findings findings) implements Check<TypeElement> {
 
     /** A converter of such a class is meant for the fields that are declared so, and not for nearly all values. */
     private static final Set<String> OF_ALL = Set.of("java.lang.Object", "java.io.Serializable", "java.lang.Comparable",
@@ -65,7 +65,9 @@ record ConverterCheck(Mirrors mirrors, Findings findings) {
     }
 
     /** Looks for values that are written as they are, although the actor type or their own type names a converter. */
-    void checkUses(TypeElement actor, ValueUses uses) {
+    @Override
+    public void check(TypeElement actor) {
+        ValueUses uses = ValueUses.of(mirrors, actor);
         List<Converters.Converter> ofActor = above(actor);
         // One that the actor type itself names, but never calls, can only be meant for the values that it does have.
         List<TypeElement> idle = new Converters(mirrors).namedOn(actor).filter(named -> !uses.calls(named)).toList();

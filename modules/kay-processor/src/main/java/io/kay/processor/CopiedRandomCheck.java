@@ -28,7 +28,7 @@ import com.sun.source.util.TreePath;
  * Refuses code that makes random numbers repeat. A generator is a value in kay: each instance stores its own, and a
  * call carries a copy, which gives the same numbers as the original.
  */
-record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
+record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
 
     static final String OWN_GENERATOR = "give each instance its own: write `private SeededRandom random;` and"
             + " `@Spawn public void born(SeededRandom random) { this.random = random; }`, and pass `random.split()`";
@@ -41,7 +41,8 @@ record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, 
     private static final Set<Tree.Kind> REPEATING = Set.of(Tree.Kind.FOR_LOOP, Tree.Kind.ENHANCED_FOR_LOOP,
             Tree.Kind.WHILE_LOOP, Tree.Kind.DO_WHILE_LOOP);
 
-    void check(TreePath type) {
+    @Override
+    public void check(TreePath type) {
         source.assigned()
                 .stream()
                 .filter(parts::isState)

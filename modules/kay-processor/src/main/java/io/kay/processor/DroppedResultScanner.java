@@ -8,7 +8,6 @@ import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Finds calls whose result is dropped although it matters. The call of a dropped future is still made, so that gets
  * advice. A dropped publisher is an error, as its message is never sent.
  */
-final class DroppedResultScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class DroppedResultScanner extends CodeScanner {
 
     private final Trees trees;
     private final DroppedResults dropped;

@@ -15,7 +15,6 @@ import javax.lang.model.type.TypeMirror;
 
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Finds calls of {@code World.emit} whose argument can never be emitted. What only a converter or the class of the object
  * decides is left to the engine, which refuses it at the first call.
  */
-final class EmitScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class EmitScanner extends CodeScanner {
 
     private static final Set<String> MAY_BE_RECORDS = Set.of("java.lang.Object", "java.lang.Record");
     private static final Set<String> NEVER_INSIDE =

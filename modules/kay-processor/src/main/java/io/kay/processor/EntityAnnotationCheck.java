@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -9,24 +8,22 @@ import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.ElementFilter;
 
 /**
  * Refuses the rules that an entity brings along when it becomes an actor type or a value: those of JPA, Hibernate and
  * Spring Data. kay reads none of their annotations. {@link EntityRules} says which of them state a rule.
  */
-record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Findings findings) {
+record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Findings findings) implements Check<TypeElement> {
 
     private static final Pattern MAPPING = Pattern.compile("((jakarta|javax)\\.persistence"
             + "|org\\.hibernate\\.(annotations|envers)|org\\.springframework\\.data)\\..*");
 
-    void check(TypeElement actor) {
-        for (Element declaration : declarations(actor)) {
+    @Override
+    public void check(TypeElement actor) {
+        for (Element declaration : new Places(mirrors).declarations(actor)) {
             checkMapping(new MappedMember(mirrors, actor, actor, declaration), actor);
-            new ConstraintCheck(mirrors, findings).checkMember(declaration, actor);
         }
         Members members = new Members(mirrors, actor);
         Stream.<Element>concat(mirrors.variableFields(actor).stream(),
@@ -38,26 +35,8 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Findings findings
 
     private void checkValues(TypeMirror type, TypeElement actor, Element user) {
         for (TypeElement value : new StateValues(mirrors, user).in(type)) {
-            declarations(value).forEach(each -> checkMapping(new MappedMember(mirrors, actor, value, each), user));
+            new Places(mirrors).declarations(value).forEach(each -> checkMapping(new MappedMember(mirrors, actor, value, each), user));
         }
-    }
-
-    /** A class and its supertypes, with their instance fields and methods. */
-    private List<Element> declarations(TypeElement type) {
-        List<Element> found = new ArrayList<>();
-        for (TypeElement declaring : mirrors.hierarchy(type)) {
-            if (!declaring.getQualifiedName().toString().startsWith("java.")) {
-                List<? extends Element> members = declaring.getEnclosedElements()
-                        .stream()
-                        .filter(member -> !member.getModifiers().contains(Modifier.STATIC))
-                        .toList();
-                found.add(declaring);
-                found.addAll(ElementFilter.fieldsIn(members));
-                // The accessors of a record repeat the annotations of its fields.
-                found.addAll(mirrors.isRecord(declaring) ? List.of() : ElementFilter.methodsIn(members));
-            }
-        }
-        return found;
     }
 
     private void checkMapping(MappedMember member, Element user) {

@@ -31,7 +31,6 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * they outlive the call. The scanner follows a function through local variables and wrappers of the JDK. It does not
  * follow it through methods of users; those escapes are refused at run time.
  */
-final class EscapeScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class EscapeScanner extends CodeScanner {
 
     private static final Set<String> STORING_METHODS = Set.of("add", "addFirst", "addLast", "offer", "offerFirst",
             "offerLast",

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -165,7 +164,7 @@ final class FieldsWriter {
     // public static final Field<…> ID = new Field<>("id", Id.class);
     private void add(String path, ClassName field, List<TypeName> classes, TypeName... arguments) {
         named.add(path);
-        String name = path.replaceAll("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|[.$]", "_").toUpperCase(Locale.ROOT);
+        String name = Names.constant(path);
         while (constants.containsKey(name) || name.equals("_")) { // as for position.x beside positionX
             name += "_";
         }

@@ -23,13 +23,14 @@ import com.sun.source.util.TreePath;
  * Refuses a final field of an actor type whose value was meant for one instance: a mutable object, or a value that is
  * drawn anew for each object. The constructor runs once for many instances, and nothing stores a final field.
  */
-record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
+record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
 
     /** The methods that give a collection which cannot change. */
     private static final Pattern FIXED = Pattern.compile(".*(Immutable\\w*\\.[\\w.]+|Stream\\.toList"
             + "|\\.(List|Set|Map)\\.(of\\w*|copyOf)|Collections\\.(empty|unmodifiable|singleton)\\w*)");
 
-    void check() {
+    @Override
+    public void check(TreePath topLevel) {
         for (Element element : source.assigned()) {
             if (element instanceof VariableElement field && field.getKind() == ElementKind.FIELD
                     && field.getModifiers().contains(Modifier.FINAL) && !field.getModifiers().contains(Modifier.STATIC)

@@ -18,11 +18,11 @@ import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
 
 /**
- * Reports code from which kay could generate an actor, but which would not do there what it does in an object or a bean.
+ * Reports, for one check, code from which kay could generate an actor, but which would not do there what it does in an object or a bean.
  *
  * <ul>
  * <li>{@code forbid} is an error for which no use is legitimate.
- * <li>{@code refuse} is an error that {@code @SuppressWarnings("kay")} waives. The waiver counts on a field, method,
+ * <li>{@code refuse} is an error that {@linkplain Waivers a waiver} lifts. The waiver counts on a field, method,
  * parameter or variable, but never on a class, where it would also cover what somebody adds later.
  * <li>{@code advise} is a warning. Ignoring it gives no wrong result, so a class can silence it too.
  * </ul>
@@ -33,20 +33,40 @@ import com.sun.source.util.Trees;
  */
 final class Findings {
 
-    private static final String WAIVER = "@SuppressWarnings(\"kay\")";
-
     private final Mirrors mirrors;
     private final Sources sources;
     private final Messager messager;
     private final WaiverFiles files;
     /** An inherited member is looked at once for each heir. Elements last for one round, so this has names. */
-    private final Set<List<String>> reported = new HashSet<>();
+    private final Set<List<String>> reported;
+    private final String check;
 
     Findings(Mirrors mirrors, Sources sources, ProcessingEnvironment environment) {
         this.mirrors = mirrors;
         this.sources = sources;
         this.messager = environment.getMessager();
         this.files = new WaiverFiles(mirrors, environment);
+        this.reported = new HashSet<>();
+        this.check = "";
+    }
+
+    private Findings(Findings all, String check) {
+        this.mirrors = all.mirrors;
+        this.sources = all.sources;
+        this.messager = all.messager;
+        this.files = all.files;
+        this.reported = all.reported;
+        this.check = check;
+    }
+
+    /** The findings of the check with a name. */
+    Findings of(String name) {
+        return new Findings(this, name);
+    }
+
+    /** The annotation that waives this check. */
+    String waiver() {
+        return Waivers.annotation(check);
     }
 
     WaiverFiles files() {
@@ -70,7 +90,7 @@ final class Findings {
 
     void refuse(TreePath code, Element member, String text) {
         List<Element> around = declarationsAround(code);
-        if (!waives(member) && around.stream().noneMatch(Waivers::isWaived)) {
+        if (!waives(member) && around.stream().noneMatch(this::isWaivedInSource)) {
             print(Kind.ERROR, code, around.stream()
                     .filter(each -> each.getEnclosingElement() instanceof TypeElement && !(each instanceof TypeElement))
                     .findFirst()
@@ -80,29 +100,37 @@ final class Findings {
     }
 
     void advise(Element declaration, Element user, String text) {
-        if (!Waivers.isSilenced(declaration) && !Waivers.isSilenced(user) && !waives(declaration)) {
+        if (!isSilenced(declaration) && !isSilenced(user) && !waives(declaration)) {
             print(Kind.WARNING, hasSource(declaration) ? declaration : user, withSilence(text));
         }
     }
 
     void advise(TreePath code, Element member, String text) {
-        if (!Waivers.isSilenced(member) && declarationsAround(code).stream().noneMatch(Waivers::isSilenced)) {
+        if (!isSilenced(member) && declarationsAround(code).stream().noneMatch(this::isSilenced)) {
             print(Kind.WARNING, code, withSilence(text));
         }
     }
 
     /** Whether a member has a waiver, be it in this compilation or in a library. */
     boolean waives(Element member) {
-        return hasSource(member) ? Waivers.isWaived(member) : files.waives(member);
+        return hasSource(member) ? isWaivedInSource(member) : files.waives(member, check);
     }
 
-    private static String withWaiver(String text, Element place) {
+    boolean isWaivedInSource(Element declaration) {
+        return Waivers.isWaived(declaration, check);
+    }
+
+    boolean isSilenced(Element declaration) {
+        return Waivers.isSilenced(declaration, check);
+    }
+
+    private String withWaiver(String text, Element place) {
         return text.contains("@SuppressWarnings") ? text
-                : text + ". If you mean it, write " + WAIVER + " on " + ActorParts.path(place);
+                : text + ". If you mean it, write " + waiver() + " on " + ActorParts.path(place);
     }
 
-    private static String withSilence(String text) {
-        return text.contains("@SuppressWarnings") ? text : text + ". " + WAIVER + " silences this";
+    private String withSilence(String text) {
+        return text.contains("@SuppressWarnings") ? text : text + ". " + waiver() + " silences this";
     }
 
     /** The variables, methods and classes in which some code stands, from the inside out. */

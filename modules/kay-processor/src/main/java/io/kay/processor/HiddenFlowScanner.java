@@ -25,7 +25,6 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * component that is: queues, watches and panics would show the value all the same. It follows the initializers of
  * variables and the methods that copy or tidy a value, but no other computation.
  */
-final class HiddenFlowScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class HiddenFlowScanner extends CodeScanner {
 
     /** The methods and constructors of the JDK whose result is their first argument, wrapped or copied. */
     private static final Pattern WRAPPER = Pattern.compile("Optional\\.of(Nullable)?|Objects\\.requireNonNull(Else)?"

@@ -12,13 +12,14 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 
 /** Reports {@code @Hidden} where it would hide nothing. */
-record HiddenPlacement(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
+record HiddenPlacement(Mirrors mirrors, Diagnostics diagnostics, Sources sources) implements Check<TypeElement> {
 
     private static final String KEY = ": a key cannot be @Hidden, as addresses, links and URLs show it; remove @Hidden,"
             + " or take another key and keep this value in a hidden field";
 
     /** Looks at any class. Accessors may stand in each, because an actor type may inherit from it. */
-    void check(TypeElement type) {
+    @Override
+    public void check(TypeElement type) {
         if (EngineClasses.isBuiltIn(type)) {
             return; // The key of a unique value is hidden, and no address of it reaches a user.
         }

@@ -27,7 +27,6 @@ public final class KayProcessor extends AbstractProcessor {
     private static final int OLDEST = 25;
 
     private @Nullable Compilation compilation;
-    private boolean checksBodies;
 
     /** For the compiler. */
     public KayProcessor() {}
@@ -43,10 +42,6 @@ public final class KayProcessor extends AbstractProcessor {
         int version = version(environment.getSourceVersion());
         if (version >= OLDEST) {
             compilation = new Compilation(environment);
-            checksBodies = Javac.trees(environment) != null;
-            if (checksBodies) {
-                MethodBodyCheck.install(environment, compilation);
-            }
         } else {
             environment.getMessager()
                     .printMessage(Kind.ERROR, "kay needs Java " + OLDEST + ", but this is compiled for Java " + version
@@ -63,9 +58,6 @@ public final class KayProcessor extends AbstractProcessor {
     public boolean process(Set<? extends TypeElement> annotations, RoundEnvironment round) {
         if (compilation != null && round.processingOver()) {
             compilation.finish();
-            if (!checksBodies) {
-                compilation.findings().files().write();
-            }
         } else if (compilation != null) {
             compilation.process(round);
         }

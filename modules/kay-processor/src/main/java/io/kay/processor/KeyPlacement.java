@@ -8,10 +8,11 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
 
 /** Reports {@code @Key} where it has no meaning. */
-record KeyPlacement(Mirrors mirrors, Diagnostics diagnostics) {
+record KeyPlacement(Mirrors mirrors, Diagnostics diagnostics) implements Check<TypeElement> {
 
     /** Looks at any class. Getters may stand in each, because an actor type may inherit from it. */
-    void check(TypeElement type) {
+    @Override
+    public void check(TypeElement type) {
         if (mirrors.isRecord(type)) {
             checkComponents(type);
             return;

@@ -12,7 +12,6 @@ import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Finds calls of {@code spawn} with a {@code KeyedSpawning}. The compiler refuses them, but says only that the types do
  * not match: this adds why, and what to call instead.
  */
-final class KeyedSpawnScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class KeyedSpawnScanner extends CodeScanner {
 
     private final Trees trees;
     private final Mirrors mirrors;

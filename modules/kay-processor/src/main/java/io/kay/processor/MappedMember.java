@@ -133,7 +133,7 @@ record MappedMember(Mirrors mirrors, TypeElement actor, TypeElement owner, Eleme
                         .stream()
                         .flatMap(type -> ElementFilter.methodsIn(type.getEnclosedElements()).stream())
                         .filter(method -> !mirrors.has(method, Names.SPAWN)
-                                && !mirrors.has(method, MigrationCode.MIGRATION))
+                                && !mirrors.has(method, Names.MIGRATION))
                         .noneMatch(method -> assigns(trees.getTree(method), field)))
                 .isPresent();
     }

@@ -22,7 +22,7 @@ record MigrationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
                 : type.getKind() == ElementKind.CLASS && type.getModifiers().contains(Modifier.ABSTRACT);
         for (TypeElement declaring : isActor ? mirrors.hierarchy(type) : List.of(type)) {
             for (ExecutableElement method : ElementFilter.methodsIn(declaring.getEnclosedElements())) {
-                if (!fits && mirrors.has(method, MigrationCode.MIGRATION)) {
+                if (!fits && mirrors.has(method, Names.MIGRATION)) {
                     report(method, type, "a migration must be a method of a plain actor class, or of its abstract"
                             + " superclass; move it there, or turn the accessors into fields");
                 }

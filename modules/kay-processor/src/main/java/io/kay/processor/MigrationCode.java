@@ -17,14 +17,12 @@ import com.palantir.javapoet.TypeSpec;
 /** The code by which a start calls the migrations of a plain class. They are no handlers, so no message can reach them. */
 record MigrationCode(Mirrors mirrors, PlainModel actor) {
 
-    static final ClassName MIGRATION = ClassName.get("io.kay.migration", "Migration");
-
     /** The migrations of both kinds, in their order. */
     List<ExecutableElement> all() {
         return actor.members()
                 .all()
                 .stream()
-                .filter(method -> mirrors.has(method, MIGRATION))
+                .filter(method -> mirrors.has(method, Names.MIGRATION))
                 .sorted(Comparator.comparingInt(this::number))
                 .toList();
     }
@@ -43,7 +41,7 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
     }
 
     private Optional<Object> attribute(ExecutableElement method, String name) {
-        return mirrors.annotation(method, MIGRATION)
+        return mirrors.annotation(method, Names.MIGRATION)
                 .stream()
                 .flatMap(annotation -> annotation.getElementValues().entrySet().stream())
                 .filter(entry -> entry.getKey().getSimpleName().contentEquals(name))

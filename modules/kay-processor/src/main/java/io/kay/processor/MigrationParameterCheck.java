@@ -66,11 +66,11 @@ final class MigrationParameterCheck {
         alias(parameter);
     }
 
-    /** Checks all migrations in a top-level class. */
-    static void check(Mirrors mirrors, SourceIndex source, TreePath type, Findings findings) {
-        SourceIndex.walk(type, path -> {
+    /** The check of all migrations in a top-level class. */
+    static Check<TreePath> ofAll(Mirrors mirrors, SourceIndex source, Findings findings) {
+        return type -> SourceIndex.walk(type, path -> {
             if (path.getLeaf() instanceof MethodTree && source.element(path) instanceof ExecutableElement migration
-                    && mirrors.has(migration, MigrationCode.MIGRATION)) {
+                    && mirrors.has(migration, Names.MIGRATION)) {
                 for (VariableElement parameter : migration.getParameters()) {
                     String name = parameter.getSimpleName().toString();
                     Optional<VariableElement> field = mirrors.variableFields(Members.declaring(migration))

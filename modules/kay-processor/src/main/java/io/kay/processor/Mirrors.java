@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
@@ -163,6 +164,12 @@ final class Mirrors {
 
     PackageElement packageOf(Element element) {
         return elements.getPackageOf(element);
+    }
+
+    /** A class and all classes inside it, outer ones first. */
+    static Stream<TypeElement> withNested(TypeElement type) {
+        return Stream.concat(Stream.of(type),
+                ElementFilter.typesIn(type.getEnclosedElements()).stream().flatMap(Mirrors::withNested));
     }
 
     /** The outermost class around a class, or the class itself. */

@@ -87,6 +87,7 @@ final class Names {
     static final ClassName KEY_DEFINITION = ClassName.get("io.kay.internal.dispatch", "KeyDefinition");
 
     /** The class of the processor, which names all the others here: it is not referred to. */
+    static final ClassName MIGRATION = ClassName.get("io.kay.migration", "Migration");
     static final ClassName PROCESSOR = ClassName.get("io.kay.processor", "KayProcessor");
 
     static final ClassName GENERATED = ClassName.get("javax.annotation.processing", "Generated");
@@ -186,6 +187,16 @@ final class Names {
     /** The name of a method or variable for a class: {@code tick} for {@code Tick}. */
     static String decapitalized(String simpleName) {
         return simpleName.substring(0, 1).toLowerCase(Locale.ROOT) + simpleName.substring(1);
+    }
+
+    /** The name by which queries know a field, such as {@code HOME_CITY} for {@code home.city}. */
+    static String constant(String path) {
+        return path.replaceAll("(?<=[\\p{Ll}\\d])(?=\\p{Lu})|[.$]", "_").toUpperCase(Locale.ROOT);
+    }
+
+    /** A type as it is written with an annotation of types, which must stand right before the simple name. */
+    static String annotated(String type, String annotation) {
+        return type.replaceFirst("^(\\w+\\.)*", "$0" + annotation + " ");
     }
 
     /**

@@ -36,7 +36,7 @@ import com.sun.source.util.TreePath;
  * Finds a test for null of what can be null in an object, but never is in kay. It is refused for a field that begins
  * empty instead. For a parameter or a component it is only idle, as a call that brings null there fails.
  */
-record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) {
+record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) implements Check<TreePath> {
 
     /** The methods that test their first argument. */
     private static final Pattern TESTS = Pattern.compile("java\\.util\\.Objects\\.(isNull|nonNull|requireNonNull\\w*)"
@@ -57,7 +57,8 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     /** A field or parameter, and the tested part of it: itself, or a component of its record at any depth. */
     private record Place(Element root, Element part, String path) {}
 
-    void check(TreePath type) {
+    @Override
+    public void check(TreePath type) {
         SourceIndex.walk(type,
                 test -> tested(test).ifPresent(value -> place(value, new HashSet<>())
                         .filter(place -> neverNull.holds(place.part) && !isInMethodOfObject(test))

@@ -1,5 +1,6 @@
 package io.kay.processor;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -26,10 +27,11 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 /**
- * Warns where null plainly goes into state or into an answer that takes none. This is no analysis of the flow: a value
- * that its method may have checked counts as present.
+ * Refuses a null, or a value that is marked as nullable, that goes into state or into an answer that takes none. A search
+ * that may find nothing gets only advice, as the program may know better. This is no analysis of the flow: a value that
+ * its method may have checked counts as present.
  */
-record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) {
+record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) implements Check<TreePath> {
 
     /** The methods that return null if their collection lacks something. */
     private static final Pattern LOOK_UPS = Pattern.compile("java\\.util\\.[\\w.]*(Map\\.(get|remove|put|putIfAbsent)"
@@ -38,7 +40,11 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
     private static final Pattern DEFAULTS =
             Pattern.compile("java\\.util\\.(Optional\\.orElse|[\\w.]*Map\\.getOrDefault)");
 
-    void check() {
+    /** @param isSearch whether the code would be right if what it seeks were always there */
+    private record Cause(String text, boolean isSearch) {}
+
+    @Override
+    public void check(TreePath topLevel) {
         for (Element member : source.assigned()) {
             if (parts.isState(member) || (parts.isHandler(member) && !isNullableByItsField(member))) {
                 source.values(member)
@@ -59,8 +65,7 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
     /** Checks a value for a part of a field or answer: the member itself, or a component of its record. */
     private void check(TreePath value, Element member, Element part, Set<Element> seen) {
         cause(value, new HashSet<>()).filter(_ -> neverNull.holds(part))
-                .ifPresent(cause -> findings.advise(value, member, Members.path(member) + effect(member, part)
-                        + " (" + cause + "); " + neverNull.wayOut(part)));
+                .ifPresent(cause -> report(value, member, part, cause));
         for (TreePath origin : source.origins(value, seen)) {
             // A constructor that the user has written may replace null.
             if (source.element(origin) instanceof ExecutableElement constructor
@@ -75,6 +80,15 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
         }
     }
 
+    private void report(TreePath value, Element member, Element part, Cause cause) {
+        String text = Members.path(member) + effect(member, part) + " (" + cause.text + "); " + neverNull.wayOut(part);
+        if (cause.isSearch) {
+            findings.advise(value, member, text);
+        } else {
+            findings.refuse(value, member, text);
+        }
+    }
+
     private static String effect(Element member, Element part) {
         String inside = part.equals(member) ? "" : " in " + Members.path(part);
         return (member.getKind() == ElementKind.METHOD ? " can answer null" : " can be assigned null") + inside
@@ -82,17 +96,17 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
     }
 
     /** Says why an expression can be null; empty if that is not plain. */
-    private Optional<String> cause(TreePath value, Set<Element> seen) {
-        return source.branches(value).flatMap(branch -> causeOfBranch(branch, seen).stream()).findFirst();
+    private Optional<Cause> cause(TreePath value, Set<Element> seen) {
+        return source.branches(value).flatMap(branch -> causeOfBranch(branch, seen).stream()).min(Comparator.comparing(Cause::isSearch));
     }
 
-    private Optional<String> causeOfBranch(TreePath value, Set<Element> seen) {
+    private Optional<Cause> causeOfBranch(TreePath value, Set<Element> seen) {
         if (value.getLeaf().getKind() == Tree.Kind.NULL_LITERAL) {
-            return Optional.of("see line " + line(value));
+            return Optional.of(new Cause("see line " + line(value), false));
         }
         Element named = source.element(value);
         String callee = source.callee(value);
-        if (named == null || Waivers.isWaived(named)) {
+        if (named == null || findings.isWaivedInSource(named)) {
             return Optional.empty();
         } else if (DEFAULTS.matcher(callee).matches() && !SourceIndex.arguments(value).isEmpty()) {
             return cause(SourceIndex.arguments(value).getLast(), seen);
@@ -101,18 +115,19 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
             return SourceIndex.receiver(value)
                     .filter(map -> source.element(map) instanceof VariableElement variable
                             && !variable.getModifiers().contains(Modifier.FINAL) && !mayBeChecked(variable, map))
-                    .map(map -> map.getLeaf() + "." + named.getSimpleName() + " may find nothing");
+                    .map(map -> new Cause(map.getLeaf() + "." + named.getSimpleName() + " may find nothing", true));
         } else if (!seen.add(named)) {
             return Optional.empty();
         } else if (named.getKind() == ElementKind.LOCAL_VARIABLE) {
             List<TreePath> values = source.values(named);
             return !values.isEmpty() && source.uses(named).size() == 1
                     && values.stream().skip(1).allMatch(NullValueCheck::mayBeSkipped) ? cause(values.getFirst(), seen)
+                            .map(first -> new Cause(first.text, first.isSearch || values.size() > 1))
                             : Optional.empty();
         } else if (mayBeChecked(named, value) || mayFollowFromState(value)) {
             return Optional.empty();
         } else if (neverNull.admitsNull(named)) {
-            return Optional.of(named.getSimpleName() + " may be null");
+            return Optional.of(new Cause(named.getSimpleName() + " may be null", false));
         }
         // A method that tests a parameter for null may return null only for such an argument.
         return named.getKind() != ElementKind.METHOD ? Optional.empty()
@@ -120,6 +135,7 @@ record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Nev
                         .stream()
                         .filter(_ -> ((ExecutableElement) named).getParameters().stream().noneMatch(this::isTested))
                         .flatMap(result -> cause(result, seen).stream())
+                        .map(cause -> new Cause(cause.text, cause.isSearch || source.values(named).size() > 1))
                         .findFirst();
     }
 

@@ -6,9 +6,10 @@ import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.PrimitiveType;
 
 /** Warns of {@code @Nullable} on a field or parameter of a plain class that is never null all the same. */
-record NullableMarkCheck(Mirrors mirrors, ActorParts parts, Findings findings) {
+record NullableMarkCheck(Mirrors mirrors, ActorParts parts, Findings findings) implements Check<TypeElement> {
 
-    void check(TypeElement actor) {
+    @Override
+    public void check(TypeElement actor) {
         for (VariableElement field : mirrors.variableFields(actor)) {
             if (parts.isSetByKay(field)) {
                 warn(field, actor, "kay sets this field before each call; remove the annotation");

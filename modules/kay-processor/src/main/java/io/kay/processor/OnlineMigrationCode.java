@@ -13,8 +13,6 @@ import com.palantir.javapoet.ClassName;
 /** The message and the mark of a migration that runs beside the traffic; see the engine's {@code OnlineMigration}. */
 record OnlineMigrationCode(ExecutableElement method, int number) {
 
-    private static final ClassName MIGRATION = ClassName.get("io.kay.migration", "Migration");
-
     /** Those of an actor class, by their numbers. */
     static List<OnlineMigrationCode> all(Mirrors mirrors, TypeElement type) {
         return new Members(mirrors, type).all()
@@ -29,7 +27,7 @@ record OnlineMigrationCode(ExecutableElement method, int number) {
     }
 
     static Optional<OnlineMigrationCode> of(Mirrors mirrors, ExecutableElement method) {
-        return mirrors.annotation(method, MIGRATION)
+        return mirrors.annotation(method, Names.MIGRATION)
                 .filter(mark -> mirrors.value(mark, "online").getValue() instanceof Boolean online && online)
                 .map(mark -> mirrors.value(mark, "value").getValue() instanceof Integer number
                         ? new OnlineMigrationCode(method, number)

@@ -15,7 +15,7 @@ import com.palantir.javapoet.ClassName;
  * Refuses a method of an actor type that loses an annotation of kay by overriding the method that has it. The
  * parameters of a handler lose none; see {@link ParameterMarks}.
  */
-record OverrideCheck(Mirrors mirrors, Findings findings) {
+record OverrideCheck(Mirrors mirrors, Findings findings) implements Check<TypeElement> {
 
     /** kay reads these only from the method that an actor type ends up with, and all others from supertypes too. */
     private static final Set<String> OF_METHODS =
@@ -26,7 +26,8 @@ record OverrideCheck(Mirrors mirrors, Findings findings) {
      */
     private static final Set<String> OF_STATE = Set.of("Backfill", "Index", "Key", "OrderedIndex");
 
-    void check(TypeElement actor) {
+    @Override
+    public void check(TypeElement actor) {
         List<ExecutableElement> current = new Members(mirrors, actor).all();
         for (TypeElement declaring : mirrors.hierarchy(actor)) {
             for (ExecutableElement above : ElementFilter.methodsIn(declaring.getEnclosedElements())) {

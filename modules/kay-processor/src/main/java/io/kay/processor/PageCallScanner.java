@@ -8,12 +8,11 @@ import javax.lang.model.element.TypeElement;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
 /** Finds calls by key in the actor types of pages, where each of them throws. */
-final class PageCallScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class PageCallScanner extends CodeScanner {
 
     private static final Set<String> OWNERS = Set.of("io.kay.World", "io.kay.NamedTimer", "io.kay.Reply");
     private static final Set<String> KEYS = Set.of("io.kay.KeyAddress", "io.kay.KeyedSpawning");

@@ -32,7 +32,7 @@ import io.kay.processor.ValueUses.Role;
  * Refuses each annotation of kay that stands where nothing reads it. It runs once, when all classes of a compilation
  * are known and none has an error. {@code AnnotationPlacesTests} has the table of all annotations and places.
  */
-final class PlacementCheck {
+final class PlacementCheck implements Check<List<TypeElement>> {
 
     private static final ClassName REPOSITORY = ClassName.get("io.kay.repository", "KayRepository");
     private static final ClassName KEEP_HISTORY = ClassName.get("io.kay.events.history", "KeepHistory");
@@ -58,10 +58,10 @@ final class PlacementCheck {
     }
 
     /** Looks at all classes that the user has written, and at those of libraries that their actor types use. */
-    void check(List<TypeElement> types) {
+    @Override
+    public void check(List<TypeElement> types) {
         compiled.addAll(types);
         types.stream().filter(type -> mirrors.has(type, Names.ACTOR_TYPE)).forEach(this::checkActor);
-        new ConstraintCheck(mirrors, findings).checkMessages(types);
         Stream<TypeElement> ofLibraries = users.keySet()
                 .stream()
                 .filter(type -> !ValueClasses.isForeign(type) && (isActor(type) || !isAbstract(type)));
@@ -77,8 +77,7 @@ final class PlacementCheck {
             inherited.add(above);
             users.putIfAbsent(above, actor);
         }
-        ValueUses uses = ValueUses.of(mirrors, actor);
-        for (ValueUses.Use use : uses.all()) {
+        for (ValueUses.Use use : ValueUses.of(mirrors, actor).all()) {
             if (!ValueClasses.isForeign(mirrors.element(use.type()))) {
                 for (TypeElement value : mirrors.hierarchy(mirrors.element(use.type()))) {
                     roles.computeIfAbsent(value, _ -> EnumSet.noneOf(Role.class)).add(use.role());
@@ -89,8 +88,6 @@ final class PlacementCheck {
                 }
             }
         }
-        new ConverterCheck(mirrors, findings).checkUses(actor, uses);
-        new OverrideCheck(mirrors, findings).check(actor);
     }
 
     /** The annotations of a record's component show on its field, or else on its accessor. */
@@ -280,7 +277,7 @@ final class PlacementCheck {
                     || (!isActor(owner) && (!isService(owner) || hasTransactions(owner)));
         }
         return at.getKind() == ElementKind.ENUM_CONSTANT || isValue(at, owner) || isCall(at, owner) || isMigrated(at)
-                || mirrors.has(at, MigrationCode.MIGRATION) || isOfTransaction(at);
+                || mirrors.has(at, Names.MIGRATION) || isOfTransaction(at);
     }
 
     private boolean isActor(TypeElement type) {
@@ -367,7 +364,7 @@ final class PlacementCheck {
 
     private boolean isMigrated(Element at) {
         return at.getKind() == ElementKind.PARAMETER
-                && mirrors.has(Objects.requireNonNull(at.getEnclosingElement()), MigrationCode.MIGRATION);
+                && mirrors.has(Objects.requireNonNull(at.getEnclosingElement()), Names.MIGRATION);
     }
 
     /** Whether an element is a bean's transactional method, or its parameter. */

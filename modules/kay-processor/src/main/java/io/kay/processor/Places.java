@@ -1,6 +1,8 @@
 package io.kay.processor;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -16,6 +18,24 @@ record Places(Mirrors mirrors) {
     /** A class as {@code Cart}, a member as {@code Cart.total}, and a parameter as {@code Cart.add(count)}. */
     static String path(Element element) {
         return element instanceof TypeElement type ? Names.display(type) : ActorParts.path(element);
+    }
+
+    /** A class and its supertypes, with their instance fields and methods. */
+    List<Element> declarations(TypeElement type) {
+        List<Element> found = new ArrayList<>();
+        for (TypeElement declaring : mirrors.hierarchy(type)) {
+            if (!declaring.getQualifiedName().toString().startsWith("java.")) {
+                List<? extends Element> members = declaring.getEnclosedElements()
+                        .stream()
+                        .filter(member -> !member.getModifiers().contains(Modifier.STATIC))
+                        .toList();
+                found.add(declaring);
+                found.addAll(ElementFilter.fieldsIn(members));
+                // The accessors of a record repeat the annotations of its fields.
+                found.addAll(mirrors.isRecord(declaring) ? List.of() : ElementFilter.methodsIn(members));
+            }
+        }
+        return found;
     }
 
     /** Whether a method is called through references if a plain class has it. */

@@ -1,6 +1,5 @@
 package io.kay.processor;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,17 +37,14 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
                     + ": a type that lives in pages cannot be a plain class; make it abstract, with accessors");
         }
         Members members = new Members(mirrors, type);
-        List<PlainField> fields = new ArrayList<>();
+        List<PlainField> fields = PlainFieldReader.all(mirrors, members);
         Set<String> names = members.abstractMethods()
                 .stream()
                 .map(method -> method.getSimpleName().toString())
                 .collect(Collectors.toCollection(HashSet::new));
-        for (VariableElement element : mirrors.variableFields(type)) {
-            PlainField field =
-                    PlainField.of(element, members.valueType(element), fields.size(), new ShapeProbe(mirrors, type));
-            report(element, type, names.add(field.name()) ? mistake(field, members)
+        for (PlainField field : fields) {
+            report(field.element(), type, names.add(field.name()) ? mistake(field, members)
                     : "a supertype or an accessor has state of this name; rename one");
-            fields.add(field);
         }
         mirrors.hierarchy(type)
                 .forEach(declaring -> ElementFilter.fieldsIn(declaring.getEnclosedElements())

@@ -42,16 +42,18 @@ final class PlainWriter {
     private final CallCode calls;
     private final MigrationCode migrations;
     private final ValidationCode validation;
+    private final MissingInstanceCode missing;
     private final List<FieldCode> fields;
     private final List<Integer> numbers;
 
-    PlainWriter(Mirrors mirrors, PlainModel actor) {
+    PlainWriter(Mirrors mirrors, PlainModel actor, Map<ExecutableElement, String> refusalsOfMissing) {
         this.mirrors = mirrors;
         this.actor = actor;
         this.name = Names.plain(actor.name());
         this.calls = new CallCode(mirrors, actor);
         this.migrations = new MigrationCode(mirrors, actor);
         this.validation = new ValidationCode(mirrors, actor);
+        this.missing = new MissingInstanceCode(mirrors, refusalsOfMissing, ownId());
         this.fields = actor.fields()
                 .stream()
                 .map(field -> new FieldCode(field, name.simpleName(), validation.checksState(), hasLooseBounds(field)))
@@ -72,7 +74,8 @@ final class PlainWriter {
         String body = calls.members() + objects() + accessors() + join(fields, "", FieldCode::members) + transfers()
                 + join(numbers, "", this::handler)
                 + join(actor.calls(), "", call -> new EntranceCode(mirrors, actor, call).members())
-                + calls.firstUse().map(validation::firstUse).orElse("") + validation.members(fields, ownId())
+                + calls.firstUse().map(birth -> validation.firstUse(birth, missing.atBirth())).orElse("")
+                + missing.members() + validation.members(fields, ownId())
                 + migrations.members() + instance();
         return (name.packageName().isEmpty() ? "" : "package " + name.packageName() + ";\n\n") + annotations + "\n"
                 + new Converters(mirrors).repeat(actor.type())
@@ -270,10 +273,10 @@ final class PlainWriter {
                 .replace("#unnamed", bits(used.negate()))
                 .replace("#unassigned", bits(written.negate()))
                 .replace("#scoped", bits(PlainField::changesInPlace))
-                .replace("#forgetChanges", validation.beforeCall(method))
+                .replace("#forgetChanges", missing.beforeCall(method) + validation.beforeCall(method))
                 .replace("#checkResult", validation.afterReturn(method))
                 .replace("#noteChanges", validation.beforeStores())
-                .replace("#checkState", online.isPresent() ? "" : validation.afterStores(method))
+                .replace("#checkState", online.isPresent() ? "" : validation.afterStores(method) + missing.afterStores(method))
                 .replace("#parameters", signature.parameters)
                 .replace("#prologue", calls.isBirth(method) ? "\n    born$(initial$);"
                         : online.map(OnlineMigrationCode::prologue).orElse(""))

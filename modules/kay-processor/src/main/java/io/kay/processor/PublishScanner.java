@@ -14,7 +14,6 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Finds calls of {@code World.publish} whose argument cannot be an event of the actor type. It looks only at instance methods
  * of actor types: helpers, traits and superclasses may serve types that declare other events.
  */
-final class PublishScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class PublishScanner extends CodeScanner {
 
     private final Trees trees;
     private final Mirrors mirrors;

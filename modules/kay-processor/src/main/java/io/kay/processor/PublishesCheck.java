@@ -13,10 +13,11 @@ import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 /** Reports {@code @Publishes} where it has no meaning, and events that cannot be stored. No code is generated for them. */
-record PublishesCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
+record PublishesCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources) implements Check<List<TypeElement>> {
 
     /** Looks at the classes of a round. */
-    void check(List<TypeElement> types) {
+    @Override
+    public void check(List<TypeElement> types) {
         for (TypeElement type : types) {
             mirrors.annotation(type, Names.PUBLISHES).ifPresent(publishes -> {
                 checkPlacement(type, publishes, types);

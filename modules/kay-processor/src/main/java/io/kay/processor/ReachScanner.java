@@ -168,6 +168,8 @@ final class ReachScanner {
             return switch (getCurrentPath().getParentPath().getLeaf()) {
                 case MemberSelectTree select -> READING.contains(select.getIdentifier().toString())
                         || select.getIdentifier().toString().matches("stream|containsKey|(get|is)[A-Z]\\w*|length");
+                case MethodInvocationTree call ->
+                    call.getMethodSelect().toString().matches("(List|Set|Map)\\.copyOf|String\\.join");
                 case EnhancedForLoopTree _,NewClassTree _,ReturnTree _ -> true;
                 default -> false;
             };

@@ -23,7 +23,7 @@ import com.sun.source.util.TreePath;
  * Finds code that uses the reference from {@code of} or {@code existing} as JPA's users do a loaded entity. A reference
  * is only an address: making it reads nothing, and each answer is a copy. What would go unnoticed is refused.
  */
-record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) {
+record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
 
     private static final Pattern MAKES_REFERENCE = Pattern.compile("io\\.kay\\.(Actors|World)\\.(of|existing)");
     private static final Pattern MAPS_REQUESTS =
@@ -32,7 +32,8 @@ record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fin
     private static final String ONLY_A_CALL = ", but only a call finds or creates the instance; call a handler, or"
             + " write `repository.existsById(key)`";
 
-    void check(TreePath type) {
+    @Override
+    public void check(TreePath type) {
         SourceIndex.walk(type, path -> {
             if (makesReference(path)) {
                 checkUsed(path);

@@ -13,7 +13,6 @@ import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Finds reasons of refusals that are neither a text nor a record with {@code @Refusal}. The compiler accepts them, as the
  * parameter is an {@code Object}: a {@code Record} would make a call with null ambiguous.
  */
-final class RefusalScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class RefusalScanner extends CodeScanner {
 
     private static final ClassName REFUSED_EXCEPTION = ClassName.get("io.kay", "RefusedException");
 

@@ -6,12 +6,12 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -21,8 +21,10 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.util.ElementFilter;
 
+import com.palantir.javapoet.ClassName;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +34,15 @@ import io.kay.processor.Deeds.Effect;
 
 /**
  * Refuses the use of a bean or of static state in a handler that runs again: one that calls other instances, and one
- * that a transaction calls. In any handler, it refuses a read of the caller's {@link ThreadValues}. It follows a handler
- * through all methods of this compilation, and into {@link LibraryCode}. javac shows one class at a time, so a
- * transaction is looked at again whenever a method that it lacked has been read.
+ * that a transaction calls. It follows a handler through all methods of this compilation, and into {@link LibraryCode}.
+ * javac shows one class at a time, so a transaction is looked at again whenever a method that it lacked has been read.
+ * {@link ThreadValueCheck} uses what has been read here.
  */
 final class RepeatedEffectCheck {
 
     private static final Pattern TAKES_TRANSACTION =
             Pattern.compile("io\\.kay\\.transaction\\.Transactions(\\.Request)?\\.(run|get|read)");
+    private static final ClassName PROPAGATOR = ClassName.get("io.kay.route", "ContextPropagator");
     private static final Set<String> MANAGER = Set.of("value", "transactionManager");
     private static final List<String> OTHER_MANAGERS =
             Stream.of("jdbc.support.JdbcTransactionManager", "r2dbc.connection.R2dbcTransactionManager",
@@ -54,28 +57,32 @@ final class RepeatedEffectCheck {
      */
     private record Root(String name, Deeds deeds, @Nullable TypeElement actor) {}
 
+    /** A handler, with all the code that it reaches in this compilation. */
+    record HandlerCode(String name, Element method, List<Deeds> all) {}
+
     private final Mirrors mirrors;
     private final ActorParts parts;
     private final LibraryCode libraries;
-    private final Findings findings;
     private final Map<Element, Deeds> methods = new HashMap<>();
     /** The implementations of each abstract method, outside actor types. A call may reach any of them. */
     private final Map<Element, Set<Deeds>> implementations = new HashMap<>();
     private final Map<Element, Set<Root>> waiting = new HashMap<>();
     /** The thread-local fields that some method sets. The others only give each thread an object of its own. */
     private final Set<Element> threadWrites = new HashSet<>();
+    private final Set<Root> handlers = new LinkedHashSet<>();
+    /** Stands for all propagators: it invokes what they run before a handler, and sets the fields that they are given. */
+    private final Deeds propagators = new Deeds();
     private final Set<Tree> reported = new HashSet<>();
     /** Whether a {@code @Transactional} that names no manager is kay's. The search for missing classes takes long. */
     private @Nullable Boolean isOnlyManager;
 
-    RepeatedEffectCheck(Mirrors mirrors, ActorParts parts, LibraryCode libraries, Findings findings) {
+    RepeatedEffectCheck(Mirrors mirrors, ActorParts parts, LibraryCode libraries) {
         this.mirrors = mirrors;
         this.parts = parts;
         this.libraries = libraries;
-        this.findings = findings;
     }
 
-    void check(SourceIndex source, TreePath type, AsynchronousCalls asynchronous) {
+    void check(SourceIndex source, TreePath type, AsynchronousCalls asynchronous, Findings findings) {
         Deeds.Reader reader = new Deeds.Reader(mirrors, source, parts, asynchronous, type);
         Set<Root> roots = new LinkedHashSet<>();
         SourceIndex.walk(type, path -> {
@@ -91,12 +98,22 @@ final class RepeatedEffectCheck {
                         reader.isActor(Members.declaring(method)) ? List.of() : implementedBy(method);
                 implemented.forEach(
                         each -> implementations.computeIfAbsent(each, _ -> new LinkedHashSet<>()).add(deeds));
-                Stream.of(List.of(method), implemented, deeds.threadWrites)
+                Stream.of(List.of(method), implemented)
                         .flatMap(Collection::stream)
                         .forEach(read -> roots.addAll(Optional.ofNullable(waiting.remove(read)).orElse(Set.of())));
+                if (method.getSimpleName().contentEquals("handle") && isPropagator(Members.declaring(method))) {
+                    propagators.invoked.add(new Deeds.Invoked(method, false));
+                }
                 if (isTransactional(method)) {
                     roots.add(new Root(Members.path(method), deeds, null));
                 }
+            } else if (path.getLeaf() instanceof NewClassTree
+                    && source.element(path) instanceof ExecutableElement constructor
+                    && isPropagator(Members.declaring(constructor))) {
+                SourceIndex.arguments(path)
+                        .stream()
+                        .flatMap(argument -> Stream.ofNullable(source.element(argument)))
+                        .forEach(propagators.threadWrites::add);
             } else if (TAKES_TRANSACTION.matcher(source.callee(path)).matches()
                     || (source.callee(path).startsWith("io.kay.Actors.") && reader.createsKeyed(path))) {
                 String name = SourceIndex.around(path, Tree.Kind.METHOD)
@@ -106,7 +123,35 @@ final class RepeatedEffectCheck {
                 roots.add(new Root(name, reader.read(SourceIndex.arguments(path).getLast()), null));
             }
         });
-        roots.forEach(this::check);
+        roots.stream().filter(root -> root.actor != null).forEach(handlers::add);
+        roots.forEach(root -> check(root, findings));
+    }
+
+    private boolean isPropagator(TypeElement type) {
+        return mirrors.hierarchy(type).stream().anyMatch(each -> mirrors.is(each, PROPAGATOR));
+    }
+
+    List<HandlerCode> ofHandlers() {
+        return handlers.stream()
+                .map(root -> new HandlerCode(root.name, root.deeds.invoked.iterator().next().method(),
+                        reach(root.deeds, root.actor, root)))
+                .toList();
+    }
+
+    List<Deeds> ofPropagators() {
+        return reach(propagators, null, new Root("", new Deeds(), null));
+    }
+
+    Set<Element> threadWrites() {
+        return threadWrites;
+    }
+
+    /** For each call of a library in some code, all that it invokes. */
+    Map<Effect, Set<String>> invokedInLibraries(List<Deeds> all) {
+        Set<String> made = made(all);
+        Map<Effect, Set<String>> invoked = new LinkedHashMap<>();
+        libraryCalls(all).forEach(call -> invoked.put(call, libraries.reachOfAny(method(call), made).invoked()));
+        return invoked;
     }
 
     private List<ExecutableElement> implementedBy(ExecutableElement method) {
@@ -165,45 +210,20 @@ final class RepeatedEffectCheck {
         return isOnlyManager;
     }
 
-    private void check(Root root) {
+    private void check(Root root, Findings findings) {
         List<Deeds> all = reach(root.deeds, root.actor, root);
         if (root.actor != null) {
-            refuseThreadValues(root, all);
             if (all.stream().noneMatch(deeds -> deeds.calls)) {
                 return;
             }
-            refuse(all, root.name + " calls another instance, so it runs several times");
+            refuse(all, root.name + " calls another instance, so it runs several times", findings);
         }
         for (Callee callee : all.stream().flatMap(deeds -> deeds.callees.stream()).distinct().toList()) {
             handlers(callee.actor()).filter(handler -> isNamed(handler, callee.name()))
                     .forEach(handler -> refuse(reach(invoking(handler), callee.actor(), root), root.name + " calls "
                             + name(callee.actor(), handler) + " in a transaction, so that runs again after a"
-                            + " conflict"));
+                            + " conflict", findings));
         }
-    }
-
-    /** A handler may read what it has set itself. */
-    private void refuseThreadValues(Root root, List<Deeds> all) {
-        for (Effect read : all.stream().flatMap(deeds -> deeds.threadReads.stream()).toList()) {
-            if (!threadWrites.contains(read.used())) {
-                waiting.computeIfAbsent(read.used(), _ -> new LinkedHashSet<>()).add(root);
-            } else if (all.stream().noneMatch(deeds -> deeds.threadWrites.contains(read.used()))) {
-                refuseRead(root, read);
-            }
-        }
-        Set<String> made = made(all);
-        Function<Effect, Set<String>> invoked = call -> libraries.reachOfAny(method(call), made).invoked();
-        if (libraryCalls(all).map(invoked).noneMatch(ThreadValues::sets)) {
-            libraryCalls(all).filter(call -> ThreadValues.reads(invoked.apply(call)))
-                    .forEach(read -> refuseRead(root, read));
-        }
-    }
-
-    private void refuseRead(Root root, Effect read) {
-        Element handler = root.deeds.invoked.iterator().next().method();
-        findings.refuse(read.code(), handler, root.name + " runs on kay's thread, where " + Members.path(read.used())
-                + " does not have the caller's value; read that in the caller, and pass it as a parameter. If the"
-                + " handler is right without it, write @SuppressWarnings(\"kay\") on " + Members.path(handler));
     }
 
     private static Stream<Effect> libraryCalls(List<Deeds> all) {
@@ -261,7 +281,7 @@ final class RepeatedEffectCheck {
                 .orElse(method);
     }
 
-    private void refuse(List<Deeds> all, String reason) {
+    private void refuse(List<Deeds> all, String reason, Findings findings) {
         Stream<Effect> effects = all.stream().flatMap(deeds -> deeds.effects.stream());
         for (Effect effect : Stream.concat(effects, libraryEffects(all)).toList()) {
             if (!reported.add(effect.code().getLeaf())) {
@@ -272,7 +292,7 @@ final class RepeatedEffectCheck {
                 findings.refuse(effect.code(), field, reason + ", and each run uses the " + declared + ", which kay"
                         + " cannot undo; write world.publish(new Done(...)) with a record of yours, and use "
                         + field.getSimpleName() + " in a @KayListener of that record. If it only computes or reads,"
-                        + " declare it as @SuppressWarnings(\"kay\") "
+                        + " declare it as " + findings.waiver() + " "
                         + PlainModel.join(List.copyOf(field.getModifiers()), "", modifier -> modifier + " ")
                         + declared);
             } else {

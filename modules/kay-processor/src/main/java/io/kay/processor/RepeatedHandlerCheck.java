@@ -23,14 +23,15 @@ import com.sun.source.util.TreePath;
  * @param warnsOfValues false if the build has switched off the advice on clocks
  */
 record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, AsynchronousCalls asynchronous,
-        Findings findings, boolean warnsOfValues) {
+        Findings findings, boolean warnsOfValues) implements Check<TreePath> {
 
     private static final Pattern CLOCK = Pattern.compile("java\\.time\\.InstantSource");
     private static final Pattern RANDOM = Pattern.compile("java\\.util\\.random\\.RandomGenerator");
     private static final Pattern RETRYING = Pattern.compile("org\\.springframework\\..*\\.RetryOperations");
     private static final Set<String> RETRY_MARKS = Set.of("Retryable", "Retry", "CircuitBreaker");
 
-    void check(TreePath type) {
+    @Override
+    public void check(TreePath type) {
         Map<Element, TreePath> methods = new LinkedHashMap<>();
         SourceIndex.walk(type, path -> {
             if (path.getLeaf() instanceof MethodTree tree && tree.getBody() != null

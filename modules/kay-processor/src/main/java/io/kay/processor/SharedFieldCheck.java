@@ -11,9 +11,10 @@ import javax.lang.model.util.ElementFilter;
  * Refuses a final field of an actor type whose type is mutable data, where {@link FinalValueCheck} will not see its
  * code: in a superclass from a library, and with another compiler than javac.
  */
-record SharedFieldCheck(Mirrors mirrors, Sources sources, Findings findings) {
+record SharedFieldCheck(Mirrors mirrors, Sources sources, Findings findings) implements Check<TypeElement> {
 
-    void check(TypeElement actor) {
+    @Override
+    public void check(TypeElement actor) {
         MutableTypes types = new MutableTypes(mirrors, actor);
         for (TypeElement declaring : mirrors.hierarchy(actor)) {
             boolean hasSource = sources.contains(declaring);

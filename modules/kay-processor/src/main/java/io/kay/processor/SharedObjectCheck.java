@@ -37,7 +37,7 @@ import com.sun.source.util.TreePath;
  * next call on, a change in one place is missing in the other. A move from one place to another is right, and
  * so is an object that the class only ever replaces.
  */
-final class SharedObjectCheck {
+final class SharedObjectCheck implements Check<TreePath> {
 
     private static final Pattern INSERTS =
             Pattern.compile("java\\.util\\.\\w+\\.(add|addFirst|addLast|set|put|putIfAbsent|addAll|putAll)");
@@ -66,7 +66,8 @@ final class SharedObjectCheck {
         this.origins = new ObjectOrigins(mirrors, source, parts);
     }
 
-    void check(TreePath type) {
+    @Override
+    public void check(TreePath type) {
         SourceIndex.walk(type, path -> {
             if (path.getLeaf() instanceof MethodTree && source.element(path) instanceof ExecutableElement method
                     && method.getKind() == ElementKind.METHOD && parts.contains(method.getEnclosingElement())) {

@@ -1,8 +1,8 @@
 package io.kay.processor;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
@@ -21,6 +21,14 @@ final class Sources {
 
     boolean contains(String qualifiedName) {
         return names.contains(qualifiedName);
+    }
+
+    /** The top-level classes that the user has written, or another processor. */
+    List<TypeElement> topLevel(Mirrors mirrors) {
+        return names.stream()
+                .map(mirrors.elements()::getTypeElement)
+                .filter(type -> type != null && !type.getNestingKind().isNested() && !Names.isGenerated(type))
+                .toList();
     }
 
     /** A member if its line is known, else the class that inherits it. */

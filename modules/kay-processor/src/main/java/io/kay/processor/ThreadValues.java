@@ -2,6 +2,7 @@ package io.kay.processor;
 
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeKind;
 
@@ -41,6 +42,13 @@ final class ThreadValues {
     static boolean reads(Set<String> reach) {
         return !sets(reach) && (reach.stream().anyMatch(SPRING_READS.asMatchPredicate())
                 || reach.contains("java.lang.ThreadLocal.get"));
+    }
+
+    /** The classes among all that a library's method invokes whose names show that they hold such a value. */
+    static Stream<String> holders(Set<String> reach) {
+        return reach.stream()
+                .map(method -> method.substring(0, Math.max(0, method.lastIndexOf('.'))))
+                .filter(type -> type.matches(".*(Context|Holder)\\w*"));
     }
 
     static boolean sets(Set<String> reach) {

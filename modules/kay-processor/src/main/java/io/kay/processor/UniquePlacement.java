@@ -15,16 +15,15 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
-import javax.lang.model.type.PrimitiveType;
 import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.ClassName;
 import com.sun.source.util.Trees;
 
 /** Refuses a {@code @Unique} that would have no effect, or would refuse each second birth. The engine reads the annotation itself, so no code is written for it. */
-final class UniquePlacement {
+final class UniquePlacement implements Check<TypeElement> {
 
-    private static final ClassName UNIQUE = ClassName.get("io.kay.transaction", "Unique");
+    static final ClassName UNIQUE = ClassName.get("io.kay.transaction", "Unique");
     private static final ClassName TOGETHER = UNIQUE.peerClass("UniqueTogether");
     private static final List<ClassName> NO_VALUES = Stream.concat(
             Stream.of(ClassName.get(Collection.class), ClassName.get(Map.class)),
@@ -42,7 +41,8 @@ final class UniquePlacement {
         this.findings = findings;
     }
 
-    void check(TypeElement type) {
+    @Override
+    public void check(TypeElement type) {
         for (Element marked : Stream.<Element>concat(Stream.of(type), members(type)).toList()) {
             String path = Names.display(type) + (marked.equals(type) ? "" : "." + marked.getSimpleName());
             for (AnnotationMirror rule : rules(marked)) {
@@ -135,17 +135,22 @@ final class UniquePlacement {
         }
         Members members = new Members(mirrors, actor);
         FieldFlow flow = new FieldFlow(mirrors, trees, members, state.keySet());
-        List<ExecutableElement> births = members.all().stream().filter(it -> mirrors.has(it, Names.SPAWN)).toList();
+        Births births = new Births(mirrors, trees, members);
         for (List<String> rule : rules) {
             List<Element> fields =
                     rule.stream().map(state::get).filter(field -> !mirrors.has(field, Names.KEY)).toList();
             if (!fields.isEmpty() && fields.stream().noneMatch(this::mayBeNull)) {
-                births.stream()
-                        .filter(birth -> Collections.disjoint(flow.of(birth).assigned(), rule))
-                        .map(birth -> Members.path(birth) + " may return without assigning it")
+                // A mapper that gets the instance may assign the field. If it does not, the engine refuses the duplicate.
+                births.creating()
+                        .stream()
+                        .filter(birth -> Collections.disjoint(flow.of(birth).assigned(), rule)
+                                && !births.isOpaque(birth))
+                        .map(birth -> births.hasSpawnMethod() ? Members.path(birth) + " may return without assigning it"
+                                : "no @Spawn method assigns it, and " + Members.path(birth)
+                                        + " may create an instance without it")
                         .findFirst()
                         .or(() -> Optional.of("no @Spawn method assigns it")
-                                .filter(_ -> births.isEmpty() && mirrors.isPlain(actor)))
+                                .filter(_ -> !births.areKnown() && mirrors.isPlain(actor)))
                         .ifPresent(why -> refuseUnassigned(fields.getLast(), actor, why));
             }
         }
@@ -162,15 +167,9 @@ final class UniquePlacement {
     }
 
     private void refuseUnassigned(Element field, TypeElement actor, String why) {
-        TypeMirror type = typeOf(field);
-        String boxed = type instanceof PrimitiveType primitive ? mirrors.types()
-                .boxedClass(primitive)
-                .getSimpleName()
-                .toString() : mirrors.display(type);
-        String declared = "@Nullable " + boxed + " " + field.getSimpleName();
         findings.refuse(field, actor, Members.path(field) + " is unique, but " + why + ". All instances would begin"
                 + " with the same value, so the second would be refused. Only null is exempt; write `"
-                + (field instanceof ExecutableElement ? "abstract " + declared + "();" : "private " + declared + ";")
+                + new DeclarationText(mirrors, field, typeOf(field)).nullable()
                 + "`, or assign it in each @Spawn method");
     }
 

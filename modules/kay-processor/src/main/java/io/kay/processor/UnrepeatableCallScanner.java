@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
+import javax.tools.Diagnostic;
 
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.LambdaExpressionTree;
@@ -21,7 +21,6 @@ import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Finds reads of the system clock and of unseeded random numbers, which a test cannot repeat. It looks
  * into the handlers of one top-level class, and into the methods of that class which they reach.
  */
-final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nullable Void> {
+final class UnrepeatableCallScanner extends CodeScanner {
     /** With the value {@code ignore}, the advice on clocks and random numbers is left out. Errors stay. */
     static final String OPTION = "kay.unrepeatable";
 
@@ -42,24 +41,28 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
     private final Trees trees;
     private final HandlerScopedTypes scopedTypes;
     private final AsynchronousCalls asynchronousCalls;
+    private final Findings findings;
     private final Map<Element, List<TreePath>> calls = new HashMap<>();
     private final List<Element> handlers = new ArrayList<>();
     /** The calls of the method that is being scanned. */
     private List<TreePath> current = new ArrayList<>();
 
-    UnrepeatableCallScanner(Trees trees, HandlerScopedTypes scopedTypes, AsynchronousCalls asynchronousCalls) {
+    UnrepeatableCallScanner(Trees trees, HandlerScopedTypes scopedTypes, AsynchronousCalls asynchronousCalls,
+            Findings findings) {
+        this.findings = findings;
         this.trees = trees;
         this.scopedTypes = scopedTypes;
         this.asynchronousCalls = asynchronousCalls;
     }
 
-    void check(TreePath type, BiConsumer<TreePath, String> warnings) {
+    @Override
+    public void check(TreePath type) {
         scan(type, null);
         Set<Element> seen = new HashSet<>();
-        handlers.forEach(handler -> follow(handler, seen, warnings));
+        handlers.forEach(handler -> follow(handler, seen));
     }
 
-    private void follow(Element method, Set<Element> seen, BiConsumer<TreePath, String> warnings) {
+    private void follow(Element method, Set<Element> seen) {
         if (!seen.add(method)) {
             return;
         }
@@ -67,10 +70,10 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
             if (trees.getElement(call) instanceof ExecutableElement callee) {
                 Optional<String> alternative = alternative(callee);
                 if ((alternative.isPresent() || calls.containsKey(callee)) && !isExempt(call)) {
-                    alternative.ifPresent(remedy -> warnings.accept(call, name(callee) + " in a handler gives another"
-                            + " result each time, and tests cannot control it; " + remedy
-                            + ", or add @SuppressWarnings(\"kay\")"));
-                    follow(callee, seen, warnings);
+                    alternative.ifPresent(remedy -> trees.printMessage(Diagnostic.Kind.WARNING, name(callee)
+                            + " in a handler gives another result each time, and tests cannot control it; " + remedy
+                            + ", or add " + findings.waiver(), call.getLeaf(), call.getCompilationUnit()));
+                    follow(callee, seen);
                 }
             }
         }
@@ -125,7 +128,7 @@ final class UnrepeatableCallScanner extends TreePathScanner<@Nullable Void, @Nul
             Tree tree = path.getLeaf();
             boolean declares = tree instanceof VariableTree || tree instanceof MethodTree || tree instanceof ClassTree;
             Element declared = declares ? trees.getElement(path) : null;
-            if (declared != null && Waivers.isSilenced(declared)) {
+            if (declared != null && findings.isSilenced(declared)) {
                 return true;
             }
             if ((tree instanceof LambdaExpressionTree || tree instanceof MemberReferenceTree)

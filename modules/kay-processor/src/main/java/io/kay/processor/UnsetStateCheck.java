@@ -1,6 +1,8 @@
 package io.kay.processor;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -10,46 +12,88 @@ import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 
 import com.palantir.javapoet.ArrayTypeName;
 import com.palantir.javapoet.TypeName;
-import com.sun.source.tree.VariableTree;
 import com.sun.source.util.Trees;
 
 /**
  * Refuses state that can be read before it has a value. Java would leave such a field null, but a row has no room for
  * that. Its zeros read as a real value: an empty token, the first constant of an enum, or the address of key 0.
  */
-record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findings findings) {
+record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findings findings) implements Check<TypeElement> {
+
+    static final String NAME = "unset-state";
 
     /** Judges an actor type. Of a base class, whose heirs may assign its state, it only notes the collections. */
-    void check(TypeElement actor) {
+    @Override
+    public void check(TypeElement actor) {
+        analysis(actor).ifPresent(of -> of.uninitialized().forEach(field -> {
+            // Without a @Spawn method, only a plain class gets instances.
+            if (mirrors.isPlain(actor) || (mirrors.has(actor, Names.ACTOR_TYPE) && of.births.hasSpawnMethod())) {
+                of.whyUnset(field).ifPresent(why -> judge(field, of, why));
+                if (of.earlyVisitors(field).findAny().isPresent()) {
+                    parts.noteUnset(field);
+                }
+            } else if (parts.isView(field) && field.getModifiers().contains(Modifier.PRIVATE)) {
+                of.whyUnset(field).ifPresent(_ -> parts.noteUnset(field));
+            }
+        }));
+    }
+
+    /**
+     * The handlers of a plain class that must refuse a missing instance, each with its reason. They create none, but
+     * would read a field that only the creating methods assign.
+     */
+    Map<ExecutableElement, String> refusalsOfMissing(TypeElement actor) {
+        Map<ExecutableElement, String> refusals = new HashMap<>();
+        analysis(actor).ifPresent(of -> of.uninitialized()
+                .filter(field -> of.whyUnset(field).isEmpty() && !findings.waives(field)
+                        && misleadingShape(field, of.members).isPresent())
+                .forEach(field -> of.earlyVisitors(field)
+                        .forEach(visitor -> refusals.putIfAbsent(visitor, "There is no " + actor.getSimpleName()
+                                + " with this key, so " + Members.path(field) + " has no value"))));
+        return refusals;
+    }
+
+    private record Analysis(Members members, List<Element> state, FieldFlow flow, Births births) {
+
+        Stream<Element> uninitialized() {
+            Set<String> initialized = flow.initialized();
+            return state.stream().filter(field -> !initialized.contains(name(field)));
+        }
+
+        /** Says why an instance may lack a value in a field. */
+        Optional<String> whyUnset(Element field) {
+            for (ExecutableElement birth : births.creating()) {
+                FieldFlow.Effect effect = flow.of(birth);
+                String method = Members.path(birth);
+                if (effect.readEarly().contains(name(field))) {
+                    return Optional.of(method + " may read it before it assigns it");
+                } else if (!effect.assigned().contains(name(field))) {
+                    return Optional.of(births.hasSpawnMethod() ? method + " may return without assigning it"
+                            : "no @Spawn method assigns it, and " + method + " may create an instance without it");
+                }
+            }
+            return births.areKnown() ? Optional.empty() : Optional.of("no @Spawn method assigns it");
+        }
+
+        Stream<ExecutableElement> earlyVisitors(Element field) {
+            return births.visiting().stream().filter(method -> flow.of(method).readEarly().contains(name(field)));
+        }
+    }
+
+    private Optional<Analysis> analysis(TypeElement actor) {
         Trees trees = mirrors.trees();
         Members members = new Members(mirrors, actor);
         List<Element> state = state(members);
         if (trees == null || state.isEmpty()) {
-            return;
+            return Optional.empty();
         }
-        FieldFlow flow =
-                new FieldFlow(mirrors, trees, members,
-                        state.stream().map(UnsetStateCheck::name).collect(Collectors.toSet()));
-        Set<String> initialized = flow.initialized();
-        List<ExecutableElement> births = members.all().stream().filter(it -> mirrors.has(it, Names.SPAWN)).toList();
-        for (Element field : state) {
-            if (initialized.contains(name(field))) {
-                continue;
-            }
-            // Without a @Spawn method, only a plain class gets instances.
-            if (mirrors.isPlain(actor) || (mirrors.has(actor, Names.ACTOR_TYPE) && !births.isEmpty())) {
-                whyUnset(name(field), births, flow)
-                        .filter(_ -> !births.isEmpty() || !eachFirstCallAssigns(name(field), members, flow))
-                        .ifPresent(why -> judge(field, members, why));
-            } else if (parts.isView(field) && field.getModifiers().contains(Modifier.PRIVATE)) {
-                whyUnset(name(field), births, flow).ifPresent(_ -> parts.noteUnset(field));
-            }
-        }
+        Set<String> names = state.stream().map(UnsetStateCheck::name).collect(Collectors.toSet());
+        return Optional.of(new Analysis(members, state, new FieldFlow(mirrors, trees, members, names),
+                new Births(mirrors, trees, members)));
     }
 
     /**
@@ -68,50 +112,34 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
                 .toList();
     }
 
-    private static Optional<String> whyUnset(String field, List<ExecutableElement> births, FieldFlow flow) {
-        for (ExecutableElement birth : births) {
-            FieldFlow.Effect effect = flow.of(birth);
-            if (effect.readEarly().contains(field)) {
-                return Optional.of(Members.path(birth) + " may read it before it assigns it");
-            } else if (!effect.assigned().contains(field)) {
-                return Optional.of(Members.path(birth) + " may return without assigning it");
-            }
-        }
-        return births.isEmpty() ? Optional.of("no @Spawn method assigns it") : Optional.empty();
+    private Optional<Shape> misleadingShape(Element field, Members members) {
+        return new ShapeProbe(mirrors, members.type()).shape(field, members.valueType(field))
+                .filter(UnsetStateCheck::passesForValue);
     }
 
-    /** A class with a key and without a {@code @Spawn} method gets an instance by whichever call comes first. */
-    private boolean eachFirstCallAssigns(String field, Members members, FieldFlow flow) {
-        List<ExecutableElement> entrances = members.all()
-                .stream()
-                .filter(method -> parts.isHandler(method) || mirrors.has(method, Names.RECEIVE)
-                        || mirrors.has(method, Names.ON_ALARM) || mirrors.has(method, MigrationCode.MIGRATION))
-                .toList();
-        return mirrors.hierarchy(members.type()).stream().anyMatch(parts::hasKeyField)
-                && whyUnset(field, entrances, flow).isEmpty();
-    }
-
-    private void judge(Element field, Members members, String why) {
-        TypeElement actor = members.type();
-        TypeMirror type = members.valueType(field);
+    private void judge(Element field, Analysis of, String why) {
+        Trees trees = Objects.requireNonNull(mirrors.trees());
+        TypeMirror type = of.members.valueType(field);
+        FieldReads reads = new FieldReads(mirrors, trees, sources, of.members, of.flow, of.births);
         parts.noteUnset(field);
-        new ShapeProbe(mirrors, actor).shape(field, type).filter(UnsetStateCheck::passesForValue).ifPresent(shape -> {
-            String spelled = Objects.requireNonNull(mirrors.trees()).getTree(field) instanceof VariableTree variable
-                    && field.asType().getKind() != TypeKind.TYPEVAR ? variable.getType().toString()
-                            : mirrors.display(type);
-            String zero = zero(shape).replace(mirrors.display(type), spelled);
-            // JSpecify's annotation must stand right before the simple name.
-            String marked = spelled.replaceFirst("^(\\w+\\.)*", "$0@Nullable ") + " " + name(field);
-            String access = field.getModifiers().contains(Modifier.PROTECTED) ? "protected " : "private ";
-            String wayOut = !sources.contains(Members.declaring(field))
-                    ? "give it an initializer or @Nullable in that class, or assign it in each @Spawn method"
-                    : field instanceof ExecutableElement
-                            ? "write `abstract " + marked + "();`, or set it in each @Spawn method"
-                            : "write `" + access + marked + ";` if it may be absent, or give it a value, as in `"
-                                    + access + spelled + " " + name(field) + " = " + zero + ";`";
-            findings.refuse(field, actor, Members.path(field) + " can be read before it has a value, as " + why
-                    + ". It would then be " + zero + ", and not null; " + wayOut);
-        });
+        misleadingShape(field, of.members).filter(_ -> !findings.waives(field) && reads.mayRead(field))
+                .ifPresent(shape -> {
+                    DeclarationText declared = new DeclarationText(mirrors, field, type);
+                    String zero = zero(shape).replace(mirrors.display(type), declared.spelledType());
+                    findings.refuse(field, of.members.type(), Members.path(field) + " can be read before it has a"
+                            + " value, as " + why + ". It would then be " + zero + ", and not null; "
+                            + wayOut(field, declared, zero));
+                });
+    }
+
+    private String wayOut(Element field, DeclarationText declared, String zero) {
+        if (!sources.contains(Members.declaring(field))) {
+            return "give it an initializer or @Nullable in that class, or assign it in each @Spawn method";
+        } else if (field instanceof ExecutableElement || mirrors.has(field, UniquePlacement.UNIQUE)) {
+            return "write `" + declared.nullable() + "`, or set it in each @Spawn method";
+        }
+        return "write `" + declared.nullable() + "` if it may be absent, or give it a value, as in `"
+                + declared.initialized(zero) + "`";
     }
 
     /**
@@ -157,7 +185,7 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
             case Shape.Composite whole when whole.isRecord() -> "new " + type.replaceFirst("<.*", "<>") + "("
                     + (whole.isKeyAddress() ? type.replaceAll(".*[<.](\\w+)>", "$1.class, ") : "")
                     + PlainModel.join(whole.components(), ", ", component -> zero(component.shape())) + ")";
-            case Shape.Composite _ -> "…";
+            case Shape.Composite _ -> "null"; // only as a component, where an ordinary class may be absent
         };
     }
 

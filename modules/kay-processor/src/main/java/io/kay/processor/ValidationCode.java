@@ -89,12 +89,12 @@ final class ValidationCode {
     }
 
     /** The birth of a type without a {@code @Spawn} method. With a key, it is judged together with its first call. */
-    String firstUse(String birth) {
+    String firstUse(String birth, String statements) {
         String start = "\n@io.kay.annotation.Spawn void firstUse$(" + birth + " birth";
         if (!checksState()) {
-            return start + ") { born$(initial$); }\n";
+            return start + ") { born$(initial$); " + statements + "}\n";
         }
-        return start + ", io.kay.World world) { born$(initial$); "
+        return start + ", io.kay.World world) { born$(initial$); " + statements
                 + (actor.members().key().isPresent() ? "newborn$ = self$();" : "changed$ = -1; validate$(world, true);")
                 + " }\n";
     }

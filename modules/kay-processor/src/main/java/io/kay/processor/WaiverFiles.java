@@ -22,7 +22,8 @@ import javax.tools.StandardLocation;
  * Carries the waivers of a class to the builds that have only its class file, which lacks {@code @SuppressWarnings}.
  *
  * <p>A file lies beside its class, because javac finds nothing in the {@code META-INF} of a jar. It is replaced whenever
- * the class is compiled. Each line names a field, a method or a parameter. A class without any line gets no file.
+ * the class is compiled. Each line names a field, a method or a parameter, and behind a blank the
+ * check, unless all are waived. A class without any line gets no file. The Spring integration reads these files too.
  */
 final class WaiverFiles {
 
@@ -49,12 +50,17 @@ final class WaiverFiles {
         }
         Set<String> lines = lines(type);
         for (Element member : type.getEnclosedElements()) {
-            if (Waivers.isWaived(member)) {
-                lines.add(line(member));
-            } else if (member instanceof ExecutableElement method) {
-                method.getParameters().stream().filter(Waivers::isWaived).map(this::line).forEach(lines::add);
+            if (!(member instanceof TypeElement)) {
+                note(member, lines);
+            }
+            if (member instanceof ExecutableElement method) {
+                method.getParameters().forEach(parameter -> note(parameter, lines));
             }
         }
+    }
+
+    private void note(Element member, Set<String> lines) {
+        Waivers.words(member).forEach(word -> lines.add(line(member) + (word.equals(Waivers.ALL) ? "" : " " + word)));
     }
 
     /** Spares later builds from guessing by the types of its fields what the code of this class has shown. */
@@ -67,10 +73,12 @@ final class WaiverFiles {
     }
 
     /** Whether a member without source had a waiver. */
-    boolean waives(Element member) {
+    boolean waives(Element member, String check) {
         List<String> lines = read(file(Waivers.classOf(member)));
-        return !(member instanceof TypeElement) && (lines.contains(line(member))
-                || (member.getEnclosingElement() instanceof ExecutableElement method && lines.contains(line(method))));
+        return Waivers.withEnclosing(member)
+                .takeWhile(each -> !(each instanceof TypeElement))
+                .map(this::line)
+                .anyMatch(line -> lines.contains(line) || lines.contains(line + " " + Waivers.word(check)));
     }
 
     /** Writes the files after the last check. An outdated one is emptied, because not every compiler can delete it. */

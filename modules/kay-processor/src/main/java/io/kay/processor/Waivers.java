@@ -1,6 +1,6 @@
 package io.kay.processor;
 
-import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
@@ -9,19 +9,31 @@ import javax.lang.model.element.TypeElement;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code @SuppressWarnings("kay")} in the sources. */
+/** Reads {@code @SuppressWarnings("kay:name")} in the sources. It waives one check, and {@code "kay"} waives all. */
 final class Waivers {
+
+    static final String ALL = "kay";
 
     private Waivers() {}
 
+    /** The word by which a waiver names one check. */
+    static String word(String check) {
+        return ALL + ":" + check;
+    }
+
+    /** The annotation that waives one check. */
+    static String annotation(String check) {
+        return "@SuppressWarnings(\"" + word(check) + "\")";
+    }
+
     /** Whether the source of a member has a waiver. That of a method covers its parameters and its body. */
-    static boolean isWaived(@Nullable Element element) {
-        return withEnclosing(element).anyMatch(each -> !(each instanceof TypeElement) && isMarked(each));
+    static boolean isWaived(@Nullable Element element, String check) {
+        return withEnclosing(element).anyMatch(each -> !(each instanceof TypeElement) && isMarked(each, check));
     }
 
     /** Whether a declaration, or one around it, wants no advice. */
-    static boolean isSilenced(@Nullable Element element) {
-        return withEnclosing(element).anyMatch(Waivers::isMarked);
+    static boolean isSilenced(@Nullable Element element, String check) {
+        return withEnclosing(element).anyMatch(each -> isMarked(each, check));
     }
 
     static Stream<Element> withEnclosing(@Nullable Element element) {
@@ -29,15 +41,24 @@ final class Waivers {
                 : Stream.concat(Stream.of(element), withEnclosing(element.getEnclosingElement()));
     }
 
-    private static boolean isMarked(Element element) {
+    private static boolean isMarked(Element element, String check) {
+        List<String> words = words(element);
+        return words.contains(ALL) || words.contains(word(check));
+    }
+
+    /** The words for kay in the annotation of this very element. */
+    static List<String> words(Element element) {
         if (element instanceof RecordComponentElement component) { // Java passes the annotation on to the field
             return classOf(component).getEnclosedElements()
                     .stream()
-                    .anyMatch(field -> field.getKind().isField()
-                            && field.getSimpleName().equals(component.getSimpleName()) && isMarked(field));
+                    .filter(field -> field.getKind().isField()
+                            && field.getSimpleName().equals(component.getSimpleName()))
+                    .flatMap(field -> words(field).stream())
+                    .toList();
         }
         SuppressWarnings mark = element.getAnnotation(SuppressWarnings.class);
-        return mark != null && Arrays.asList(mark.value()).contains("kay");
+        return mark == null ? List.of()
+                : Stream.of(mark.value()).filter(word -> word.equals(ALL) || word.startsWith(word(""))).toList();
     }
 
     static TypeElement classOf(Element element) {

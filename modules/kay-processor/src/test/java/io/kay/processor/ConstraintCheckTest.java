@@ -86,6 +86,37 @@ class ConstraintCheckTest {
     }
 
     @Test
+    void aConstraintInAStoredValueNeedsAValidThatLeadsToIt() {
+        String source = """
+                class Line { @Positive int count; }
+                class Parcel { @Valid Line first; @Valid List<Line> more; Line last; }
+                class Crate { Line line; @Valid Line getLine() { return line; } }
+                record Price(@Positive long cents) {}
+                @ActorType class Order {
+                    @Key private String number;
+                    static class Note { @Positive int pages; }
+                    private Map<String, Order.Note> notes;
+                    private Line line;
+                    private List<@Valid Parcel> parcels;
+                    private @Valid Crate crate;
+                    private Price price = new Price(1);
+                    @SuppressWarnings("kay:constraint") private Line waived;
+                    public void offer(@Valid Price offered) { price = new Price(offered.cents() - 1); }
+                }
+                """;
+        List<String> advice = List.of("Map<String, Order.@Valid Note> notes", "@Valid Line line", "@Valid Line last",
+                "@Valid Price price");
+
+        assertErrors(compile(source), advice.stream()
+                .map(declaration -> "@Positive has no effect.*`" + declaration + "`.*kay:constraint")
+                .toArray(String[]::new));
+        for (String declaration : advice) {
+            source = source.replace(declaration.replace("@Valid ", ""), declaration);
+        }
+        assertThat(compile(source).all()).isEmpty();
+    }
+
+    @Test
     void aMessageThatNothingValidatesIsRefused() {
         assertErrors(compile("""
                 @ActorType class Cart {

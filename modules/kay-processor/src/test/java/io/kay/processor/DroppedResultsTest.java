@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** A result that nobody looks at is a mistake where nothing else comes of the call. */
 class DroppedResultsTest extends RefusalTest {
 
-    private static final String OFF = ". @SuppressWarnings(\"kay\") silences this";
+    private static final String OFF = ". @SuppressWarnings(\"kay:dropped-result\") silences this";
     private static final String SOURCE = """
             @ActorType abstract class Car implements Actor<Car> {
                 @Spawn void start(Start start) {}

@@ -78,7 +78,7 @@ class HiddenPlacementTest extends RefusalTest {
                 """);
 
         String advice = ", which is @Hidden, but queues, watches and panics show the message; annotate ";
-        String end = " with @Hidden too. If you mean it, write @SuppressWarnings(\"kay\") on Car.set";
+        String end = " with @Hidden too. If you mean it, write @SuppressWarnings(\"kay:hidden-flow\") on Car.set";
         assertThat(outcome.all()).containsExactly(
                 "ERROR 11: Car.Set.hash goes into Car.hash" + advice + "Car.Set.hash" + end,
                 "ERROR 12: Car.Set.hash goes into Car.former" + advice + "Car.Set.hash" + end,

@@ -67,7 +67,7 @@ class PlacementCheckTest {
                         @interface Nullable {}
                         @ActorType class Player {
                             enum Color { RED, BLUE }
-                            @Unique private Color color = Color.RED;         // ERROR no @Spawn method … @Nullable Player.Color color
+                            @Unique private Color color = Color.RED;         // ERROR no @Spawn method … private @Nullable Color color;
                             @Unique @Nullable private Color second;
                             @Unique @SuppressWarnings("kay") private Color third = Color.RED;
                             @Unique private int number;                      // ERROR private @Nullable Integer number;
@@ -90,6 +90,19 @@ class PlacementCheckTest {
                                 if (!badge.isEmpty()) { this.badge = badge; }
                             }
                             private void number(long value) { serial = value; }
+                        }
+                        @ActorType class Badge {
+                            @Unique private long serial;
+                            @Spawn public void issue(long serial) { Badge.fill(this, serial); }
+                            static void fill(Badge badge, long serial) { badge.serial = serial; }
+                        }
+                        @ActorType class Guest {
+                            @Key private long key;
+                            @Unique private int seat;
+                            @Unique private int locker;                      // ERROR Guest.move may create an instance without it
+                            public void arrive(int place) { move(place); locker = place; }
+                            public void move(int place) { seat = place; }
+                            public int seat() { return seat; }
                         }
                         @ActorType abstract class Bin implements Actor<Bin> {
                             record Open(int slot) implements Spawning<Bin> {}

@@ -61,7 +61,7 @@ class RepeatedEffectCheckTest {
                             private World world; @Key private long key; private long paid;
                             Order(Gateway g, List<Gateway> a, Executor p) { gateway = g; all = a; pool = p; }
                             private void sell() { world.of(Product.class, 1L).sell(); }
-                            public void before() { paid = gateway.charge(1); sell(); } // declare it as @SuppressWarnings("kay") private final Gateway gateway
+                            public void before() { paid = gateway.charge(1); sell(); } // declare it as @SuppressWarnings("kay:repeated-effect") private final Gateway gateway
                             public void after() { sell(); this.gateway.charge(1); } // Order.after calls another instance
                             public void helped() { sell(); charge(); }
                             private void charge() { gateway.charge(2); } // Order.helped calls
@@ -281,6 +281,40 @@ class RepeatedEffectCheckTest {
                             String leave() { Values.TEXT.remove(); return Values.TENANT.get(); }
                         }""");
         assertFindings(reversed ? files.reversed() : files);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHandlerMayReadWhatAPropagatorCarries(boolean reversed) {
+        Compiler compiler = withLibrary(Map.of("io/kay/route/ContextPropagator.java", """
+                package io.kay.route;
+                public interface ContextPropagator { void handle(String context); }""", "lib/ShopContext.java", """
+                package lib;
+                public class ShopContext {
+                    private static final ThreadLocal<String> SHOP = new ThreadLocal<>();
+                    public static String get() { return SHOP.get(); }
+                    public static void set(String shop) { SHOP.set(shop); }
+                }"""));
+        List<String> files = List.of("""
+                @ActorType class Note {
+                    @Key private long key;
+                    public String carried() { return Values.TENANT.get() + Values.REGION.get() + lib.ShopContext.get(); }
+                    public String user() { return Values.USER.get(); } // write @SuppressWarnings("kay:thread-value") on Note.user
+                }""", """
+                class Values {
+                    static final ThreadLocal<String> TENANT = new ThreadLocal<>(), REGION = new ThreadLocal<>();
+                    static final ThreadLocal<String> USER = new ThreadLocal<>();
+                    static void enter(String tenant) { TENANT.set(tenant); }
+                    static void signIn(String user) { USER.set(user); REGION.set(user); }
+                }""", """
+                class Tenants implements io.kay.route.ContextPropagator {
+                    static final Object OF_REGIONS = new Carrier(Values.REGION);
+                    public void handle(String context) { Values.enter(context); lib.ShopContext.set(context); }
+                }
+                record Carrier(ThreadLocal<String> value) implements io.kay.route.ContextPropagator {
+                    public void handle(String context) { value.set(context); }
+                }""");
+        assertFindings(compiler, reversed ? files.reversed() : files);
     }
 
     @Test

@@ -11,7 +11,7 @@ class UnrepeatableCallScannerTest extends RefusalTest {
 
     private static String warning(int line, String call, String remedy) {
         return "WARNING " + line + ": " + call + " in a handler gives another result each time, and"
-                + " tests cannot control it; " + remedy + ", or add @SuppressWarnings(\"kay\")";
+                + " tests cannot control it; " + remedy + ", or add @SuppressWarnings(\"kay:unrepeatable\")";
     }
 
     @Test

@@ -118,7 +118,7 @@ class StateValidationTests {
         private Map<String, @Valid Price> prices = new HashMap<>();
         private List<@Valid Box> boxes = new ArrayList<>();
         @Valid private Box box = new Box();
-        private Price former = new Price(0);
+        @SuppressWarnings("kay:constraint") private Price former = new Price(0);
 
         public void add(int pieces) { stock += pieces; }
 

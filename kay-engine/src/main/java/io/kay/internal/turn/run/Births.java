@@ -96,8 +96,11 @@ final class Births {
             spentKeys.chosen(KeyFormat.number(key(block, offset)));
         }
         row = place(row, id, block, offset);
-        if (keys != null && resumes(row, block, offset)) {
-            return;
+        if (keys != null) {
+            if (resumes(row, block, offset)) {
+                return;
+            }
+            firstUse.bears(block, offset);
         }
         int handler = turn.type().handler(Envelope.tag(head));
         turn.run().begin(Way.BIRTH, row, block, offset);

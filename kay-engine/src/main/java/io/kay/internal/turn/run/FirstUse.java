@@ -42,8 +42,11 @@ public final class FirstUse {
     private final MessageTypes messages;
     /** Null until the first birth has shown it. */
     private @Nullable Boolean applies;
+    /** Whether the last birth by key was that of a first use. */
+    private boolean awaitsCall;
     /** Whether the call of a newborn runs. The other fields then describe its birth. */
     private boolean open;
+    private boolean onlyRead;
     private long id;
     private int offset;
     private UndoableCall.@Nullable Held effects;
@@ -59,9 +62,24 @@ public final class FirstUse {
         applies = false;
     }
 
+    /** The handler of a birth by key is about to run. */
+    void bears(Block block, int at) {
+        awaitsCall = isAt(block, at);
+    }
+
+    /** During a birth: whether it is that of a first use. Its call then claims the unique values. */
+    public boolean awaitsCall() {
+        return awaitsCall;
+    }
+
+    /** Whether the handler that has just returned is the first call of an instance that stays. */
+    public boolean keeps(long instance) {
+        return open && id == instance && !onlyRead;
+    }
+
     /** The birth at an offset has returned, and is about to be kept. Its only effect can be a row of history. */
     public void born(Block block, int at) {
-        if (!isAt(block, at) || (turn.isEnlisted() && turn.hooks().hasCalled())) { // it has claimed a unique value
+        if (!awaitsCall) {
             return;
         }
         UndoableCall call = turn.runner().call();
@@ -99,8 +117,9 @@ public final class FirstUse {
                 || SubscriptionNumbers.isOfSubscription(Envelope.asker(block, at), Envelope.number(block, at))) {
             return false;
         }
-        return !turn.runner().call().hasEffects() && !(turn.isEnlisted() && turn.hooks().haveCalleesWritten())
+        onlyRead = !turn.runner().call().hasEffects() && !(turn.isEnlisted() && turn.hooks().haveCalleesWritten())
                 && !turn.hasChanged(row) && needsNoInstance(messages.of(Envelope.tag(block, at)), answer, id);
+        return onlyRead;
     }
 
     /** A {@code void} method is called to have the instance, and an answer with its id would lead nowhere. */
@@ -125,6 +144,7 @@ public final class FirstUse {
 
     private void begin(Block block, int at, UndoableCall.@Nullable Held held) {
         open = true;
+        onlyRead = false;
         id = Envelope.recipient(block, at);
         offset = at;
         if (held != null) {

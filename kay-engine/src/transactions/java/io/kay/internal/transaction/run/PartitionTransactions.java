@@ -106,7 +106,7 @@ public final class PartitionTransactions implements TransactionWork, Transaction
         this.notes = domain.router.inbox(turn.mailbox());
         this.waitlist = parts.waitlist();
         this.requests = parts.requests();
-        UniqueValues unique = new UniqueValues(site);
+        UniqueValues unique = new UniqueValues(site, parts.firstUse());
         this.locks = new Locks(site);
         this.coordinator = new Coordinator(site);
         this.roots = new Roots(site, locks, coordinator, unique, parts);

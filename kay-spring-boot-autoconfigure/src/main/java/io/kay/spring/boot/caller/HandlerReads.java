@@ -21,14 +21,17 @@ final class HandlerReads {
             + "|org\\.springframework\\.(validation|format|boot\\.validation))\\..*"
             + "|.*(ContextHolder\\.set\\w+|SecurityContextImpl\\.(equals|hashCode|toString))");
 
-    /** The methods that have {@code @SuppressWarnings("kay")}, as the processor lists them beside their class. */
+    /** The word that waives the processor's check for the same mistake. */
+    private static final String CHECK = "kay:thread-value";
+
+    /** The methods that waive that check or all, as the processor lists them beside their class. */
     private static final ClassValue<Set<String>> WAIVED = new ClassValue<>() {
         @Override
         protected Set<String> computeValue(Class<?> type) {
             try (InputStream in = type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".kay-waivers")) {
                 return in == null ? Set.of()
                         : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
-                                .filter(line -> line.endsWith(")"))
+                                .filter(line -> line.endsWith(")") || line.endsWith(") " + CHECK))
                                 .map(line -> line.substring(0, line.indexOf('(')))
                                 .collect(Collectors.toUnmodifiableSet());
             } catch (IOException e) {
@@ -60,7 +63,7 @@ final class HandlerReads {
         if (ofHandler.size() < all.size() && ofHandler.stream().noneMatch(HandlerReads::allows)) {
             throw new IllegalStateException("A handler runs on kay's thread, which does not have the caller's " + value
                     + "; read that in the caller, and pass it as a parameter. If the handler is right without it, write"
-                    + " @SuppressWarnings(\"kay\") on the handler");
+                    + " @SuppressWarnings(\"" + CHECK + "\") on the handler");
         }
     }
 

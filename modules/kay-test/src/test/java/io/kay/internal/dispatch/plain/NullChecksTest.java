@@ -79,18 +79,18 @@ class NullChecksTest {
                     private boolean paid;
                     private @Nullable String marked = null;
                     private Map<String, String> map = null;
-                    void clear() { b = null; }                          // advice: Cart.b can be assigned … @Nullable
-                    void choose() { this.c = paid ? "x" : null; }       // advice: Cart.c can be assigned
-                    void pick(int n) { d = switch (n) { case 0 -> ""; default -> { yield null; } }; } // advice: Cart.d
-                    void pass(@Nullable String next) { e = next; }      // advice: next may be null
-                    void nest() { view = new View(null); }              // advice: Cart.view … Cart.View.text with
-                    void drop() { map = null; }                         // advice: Cart.map … clear()
-                    public String none() { return null; }               // advice: Cart.none can answer null
-                    public Optional<String> optional() { return null; } // advice: Optional.empty()
-                    public String getMarked() { return marked; }        // advice: Cart.getMarked with @Nullable
-                    public View shown() { return new View(marked); }    // advice: Cart.shown … Cart.View.text with
+                    void clear() { b = null; }                          // Cart.b can be assigned … @Nullable
+                    void choose() { this.c = paid ? "x" : null; }       // Cart.c can be assigned
+                    void pick(int n) { d = switch (n) { case 0 -> ""; default -> { yield null; } }; } // Cart.d
+                    void pass(@Nullable String next) { e = next; }      // next may be null
+                    void nest() { view = new View(null); }              // Cart.view … Cart.View.text with
+                    void drop() { map = null; }                         // Cart.map … clear()
+                    public String none() { return null; }               // Cart.none can answer null
+                    public Optional<String> optional() { return null; } // Optional.empty()
+                    public String getMarked() { return marked; }        // Cart.getMarked with @Nullable
+                    public View shown() { return new View(marked); }    // Cart.shown … Cart.View.text with
                     public String find(String k) { return map.get(k); } // advice: map.get may find nothing
-                    public String first() { return map.keySet().stream().findAny().orElse(null); } // advice: Cart.first
+                    public String first() { return map.keySet().stream().findAny().orElse(null); } // Cart.first
                     public String helped(String k) { return look(k); }  // advice: Cart.helped
                     public String search() {
                         String found = null;

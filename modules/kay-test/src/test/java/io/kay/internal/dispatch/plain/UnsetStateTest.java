@@ -3,11 +3,15 @@ package io.kay.internal.dispatch.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
@@ -63,6 +67,7 @@ class UnsetStateTest {
                             private io.kay.sim.SeededRandom random;
                             private Answer<String> waiting;
                             @SuppressWarnings("kay") private String waived;
+                            int show() { return System.identityHashCode(this); }
                         }
                         """);
     }
@@ -95,23 +100,112 @@ class UnsetStateTest {
                                 name.ifPresentOrElse(it -> onlyFirst = it, () -> {});
                                 name.ifPresentOrElse(it -> { if (it.isEmpty()) return; afterReturn = it; }, () -> afterReturn = "");
                             }
+                            int show() { return System.identityHashCode(this); }
                             private void keep(String name) { byReference = name; }
                         }
                         """);
     }
 
     @Test
-    void withoutASpawnMethodEachHandlerMustAssign() throws IOException {
+    void withoutASpawnMethodEachCreatingHandlerMustAssign() throws IOException {
         MarkedLines.assertFindings(directory, """
                 @ActorType public class User {
                     @Key private String login;
                     private Instant seen;
-                    private String page;        // User.page can be read before it has a value
+                    private String page;        // User.page can be read … User.leave may create an instance
                     private String former;      // User.former can be read before it has a value
                     public void visit(Instant now, String at) { seen = now; page = at; former += at; }
                     public void leave(Instant now) { seen = now; former = ""; }
+                    public String show() { return seen + page; }
+                    public Fate delete() { return Fate.DIE; }
                 }
                 """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"int first() { return ++visits; }", "boolean first() { return tags.add(login); }",
+            "boolean first() { world.send(User.class, login, User::all); return true; }",
+            "Id<User> first() { return id; }", "Fate first() { return visits > 0 ? Fate.DIE : Fate.LIVE; }"})
+    void aHandlerThatAnswersMayCreateAnInstanceToo(String handler) throws IOException {
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User {
+                    private World world;
+                    private Id<User> id;
+                    @Key private String login;
+                    private List<String> tags;
+                    private int visits;
+                    private String token;   // User.first may create an instance without it
+                    public void register(String given) { token = given; }
+                    public String all() { return token + List.copyOf(tags); }
+                    public %s
+                }
+                """.formatted(handler));
+    }
+
+    @Test
+    void aFieldThatNoCodeReadsNeedsNoValue() throws IOException {
+        MarkedLines.assertFindings(directory, """
+                @ActorType public class User {
+                    @Key private String login;
+                    private String note, assignedFirst;
+                    String shared;
+                    private String byGetter;                    // User.byGetter can be read
+                    private String byOther;                     // User.byOther can be read
+                    private String byInner;                     // User.byInner can be read
+                    String byNeighbour;                         // `@Nullable String byNeighbour;`
+                    @io.kay.index.Index private String indexed; // User.indexed can be read
+                    private String byQuery;                     // User.byQuery can be read
+                    private String resetToken;                  // User.resetToken can be read
+                    private String projected;                   // User.projected can be read
+                    @Spawn public void open() {}
+                    public String note(String note) { this.note = shared = assignedFirst = note; return assignedFirst; }
+                    public String byGetter() { return byGetter; }
+                    static int length(User other) { return other.byOther.length(); }
+                    private final class Inner { String show() { return byInner; } }
+                }
+                interface Finder<A> {}
+                interface Users extends Finder<User> {
+                    record Row(String projected) {}
+                    List<Row> findByResetToken(String token);
+                }
+                class Reports {
+                    Object of(User user, String note) { return List.of(User__Fields.BY_QUERY, user.byNeighbour, note); }
+                }
+                """);
+    }
+
+    @Test
+    void eachAdviceCompiles() throws IOException {
+        String source = """
+                import org.jspecify.annotations.Nullable; import io.kay.transaction.Unique;
+                @ActorType public class User {
+                    public enum Role { ADMIN, GUEST }
+                    public static class Card { String number; }
+                    public record Home(String city, Card card, List<String> keys) {}
+                    @Key private String login;
+                    private User.Role role;
+                    java.time.Instant seen;
+                    private Home home;
+                    private byte[] hash;
+                    @Unique private User.Role rank;
+                    @Unique private int seat;
+                    public int show() { return System.identityHashCode(this); }
+                }
+                """;
+        String output = Compiler.JAVAC.compile(directory.resolve("first"), List.of(), source);
+        List<String> advised = Pattern.compile("`([^`]+;)`").matcher(output).results().map(it -> it.group(1)).toList();
+        assertThat(advised).hasSize(11);
+
+        for (List<String> order : List.of(advised, advised.reversed())) {
+            String mended = source;
+            for (String advice : order) {
+                String field = advice.replaceFirst("(?: = .*)?;", "").replaceFirst(".* ", "");
+                mended = mended.replaceFirst("(?m)^( +(?:@Unique )?)(?!public)[^=\\n]* " + field + "( = .*)?;$",
+                        "$1" + advice);
+            }
+            assertThat(Compiler.JAVAC.compile(Files.createTempDirectory(directory, "next").resolve("out"), List.of(),
+                    mended)).as(mended).isEmpty();
+        }
     }
 
     @Test
@@ -183,6 +277,7 @@ class UnsetStateTest {
                             private static void refuse() { throw new RefusedException("no"); }
                             public void setBySetter(String bySetter) { this.bySetter = bySetter; }
                             @Override void hook() {}
+                            int show() { return System.identityHashCode(this); }
                         }
                         class Base {
                             private String creator;

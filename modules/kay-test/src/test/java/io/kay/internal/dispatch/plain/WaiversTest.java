@@ -43,4 +43,29 @@ class WaiversTest {
                 }
                 """)).containsExactly("Cart.bare");
     }
+
+    @Test
+    void aWaiverWithANameLiftsOnlyThatCheckAlsoInALibrary() throws IOException {
+        assertThat(errors("library", List.of(), """
+                public class Entity {
+                    @SuppressWarnings("kay:unset-state") protected String waived;
+                    @SuppressWarnings("kay:null-value") protected String other;
+                }
+                """)).isEmpty();
+
+        assertThat(errors("out", List.of(directory.resolve("library")), """
+                @ActorType public class Cart extends Entity {
+                    @Key private String owner;
+                    @SuppressWarnings({"unused", "kay:unset-state"}) private String first;
+                    @SuppressWarnings("kay:null-value") private String second;
+                    public String show() { return first + second + waived + other; }
+                }
+                """)).containsExactlyInAnyOrder("Entity.other", "Cart.second");
+        assertThat(errors("code", List.of(), """
+                @ActorType public class Cart {
+                    @SuppressWarnings("kay:null-value") public String none() { return null; }
+                    @SuppressWarnings("kay:unset-state") public String nothing() { return null; }
+                }
+                """)).containsExactly("Cart.nothing");
+    }
 }

@@ -1,0 +1,14 @@
+package io.kay.processor;
+
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+import org.jspecify.annotations.Nullable;
+
+/** A check that visits the trees of a top-level class. */
+abstract class CodeScanner extends TreePathScanner<@Nullable Void, @Nullable Void> implements Check<TreePath> {
+
+    @Override
+    public void check(TreePath type) {
+        scan(type, null);
+    }
+}

@@ -121,23 +121,8 @@ final class ActorParts {
     boolean isHandler(@Nullable Element element) {
         return element instanceof ExecutableElement method && method.getKind() == ElementKind.METHOD
                 && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC)
-                && !isOfObject(method) && !mirrors.has(method, Names.ON_ALARM)
+                && !Members.isOfObject(method) && !mirrors.has(method, Names.ON_ALARM)
                 && !mirrors.has(Members.declaring(method), Names.ACTOR_TRAIT) && contains(Members.declaring(method));
-    }
-
-    static boolean isOfObject(ExecutableElement method) {
-        return Set.of("toString0", "hashCode0", "equals1")
-                .contains(method.getSimpleName().toString() + method.getParameters().size());
-    }
-
-    /** A field as {@code Cart.total}, and a parameter as {@code Cart.add(count)}. */
-    static String path(Element variable) {
-        if (variable.getKind() == ElementKind.CONSTRUCTOR) {
-            return "the constructor of " + Names.display(Members.declaring(variable));
-        }
-        return variable.getEnclosingElement() instanceof ExecutableElement method
-                ? Members.path(method) + "(" + variable.getSimpleName() + ")"
-                : Members.path(variable);
     }
 
     private static String name(Element field) {

@@ -82,7 +82,7 @@ final class ActorReader {
             hidden.addAll(List.of(RequestModel.TABLE, RequestModel.FORGET));
             alarms.add(RequestModel.ALARM);
         }
-        OnlineMigrationCode.all(mirrors, type).forEach(migration -> hidden.add(migration.mark()));
+        OnlineMigration.all(mirrors, type).forEach(migration -> hidden.add(migration.mark()));
         return rows(type, state, hidden).map(rows -> new ActorModel(type, label(type), partitions,
                 members.leavesIdOpen(), constructors.getFirst(), mirrors.traits(type), rows,
                 mirrors.authority(type, Names.IN_BROWSER),

@@ -97,7 +97,7 @@ final class Assumptions {
                 .findFirst();
         if (converter.isPresent()) {
             follow(converter.get().stored(), users);
-        } else if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
+        } else if (mirrors.is(type, Names.KEY_ADDRESS)) {
             followKey(mirrors.element(declared.getTypeArguments().getFirst()));
         } else if (mirrors.isRecord(element) || element.getKind() == ElementKind.ENUM) {
             if (!Names.isOfPlain(element)) {

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
@@ -152,7 +151,7 @@ record BeanAnnotationCheck(Mirrors mirrors, Findings findings) implements Check<
     }
 
     private void checkAnnotations(Element annotated, Members members) {
-        annotations(annotated).forEach(annotation -> kind(annotation)
+        Annotations.on(annotated).forEach(annotation -> kind(annotation)
                 .filter(kind -> !holdsAnyway(annotation, kind, annotated, members.type()))
                 .filter(kind -> kind.harm == Harm.UNGUARDED || !isWaivedByOverride(annotated, members))
                 .ifPresent(kind -> report(annotated, members.type(), display(annotation), kind)));
@@ -160,7 +159,7 @@ record BeanAnnotationCheck(Mirrors mirrors, Findings findings) implements Check<
 
     /** A message may be the body of a request too, so Spring may read its other annotations. */
     private void checkGuards(Element ofMessage, TypeElement actor) {
-        annotations(ofMessage).forEach(annotation -> kind(annotation).filter(kind -> kind.harm == Harm.UNGUARDED)
+        Annotations.on(ofMessage).forEach(annotation -> kind(annotation).filter(kind -> kind.harm == Harm.UNGUARDED)
                 .ifPresent(kind -> report(ofMessage, actor, display(annotation), kind)));
     }
 
@@ -215,35 +214,9 @@ record BeanAnnotationCheck(Mirrors mirrors, Findings findings) implements Check<
                 .ifPresent(method -> report(method, members.type(), "implementing " + callback.getSimpleName(), kind)));
     }
 
-    private static Stream<AnnotationMirror> annotations(Element annotated) {
-        return annotated.getAnnotationMirrors().stream().flatMap(BeanAnnotationCheck::repeated);
-    }
-
-    /** The annotations in a container of repeated ones, else the annotation itself. */
-    static Stream<AnnotationMirror> repeated(AnnotationMirror annotation) {
-        List<AnnotationMirror> inside = annotation.getElementValues()
-                .entrySet()
-                .stream()
-                .filter(entry -> entry.getKey().getSimpleName().contentEquals("value"))
-                .flatMap(entry -> entry.getValue().getValue() instanceof List<?> values ? values.stream() : Stream.of())
-                .map(value -> ((AnnotationValue) value).getValue())
-                .filter(AnnotationMirror.class::isInstance)
-                .map(AnnotationMirror.class::cast)
-                .toList();
-        return inside.isEmpty() ? Stream.of(annotation) : inside.stream();
-    }
-
-    /** Spring takes an annotation for all that it is annotated with, at any depth. */
-    static void composition(TypeElement annotation, Set<String> names) {
-        if (names.add(name(annotation))) {
-            annotations(annotation)
-                    .forEach(meta -> composition((TypeElement) meta.getAnnotationType().asElement(), names));
-        }
-    }
-
     private Optional<Kind> kind(AnnotationMirror annotation) {
         Set<String> names = new HashSet<>();
-        composition(mirrors.element(annotation.getAnnotationType()), names);
+        Annotations.composition(mirrors.element(annotation.getAnnotationType()), names);
         return kind(names);
     }
 

@@ -6,15 +6,12 @@ import static io.kay.processor.PlainModel.join;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
-import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
@@ -45,7 +42,7 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
     }
 
     private List<OnlineMigrationCode> migrations() {
-        return OnlineMigrationCode.all(mirrors, actor.type());
+        return OnlineMigration.all(mirrors, actor.type()).stream().map(OnlineMigrationCode::new).toList();
     }
 
     /** The name of the birth of a type without a {@code @Spawn} method. Types with records mostly call it {@code Open}. */
@@ -156,29 +153,11 @@ record CallCode(Mirrors mirrors, PlainModel actor) {
                         actor.members()
                                 .all()
                                 .stream()
-                                .filter(this::isOverridden)
+                                .filter(actor.members()::canOverride)
                                 .map(this::method)
                                 .distinct()
                                 .collect(Collectors.joining())
                                 .indent(4));
-    }
-
-    boolean isOverridden(ExecutableElement method) {
-        Set<Modifier> modifiers = method.getModifiers();
-        return !modifiers.contains(Modifier.STATIC) && !modifiers.contains(Modifier.PRIVATE)
-                && !Set.of("toString0", "hashCode0", "equals1")
-                        .contains(method.getSimpleName().toString() + method.getParameters().size())
-                && (modifiers.contains(Modifier.PUBLIC) || modifiers.contains(Modifier.PROTECTED)
-                        || mirrors.packageOf(method).equals(mirrors.packageOf(actor.type())))
-                && Stream
-                        .concat(Stream.of(method.getReturnType()), method.getParameters().stream().map(Element::asType))
-                        .allMatch(this::isVisible);
-    }
-
-    private boolean isVisible(TypeMirror type) {
-        return type.getKind() != TypeKind.DECLARED
-                || (mirrors.visible(mirrors.element(type), mirrors.packageOf(actor.type()))
-                        && ((DeclaredType) type).getTypeArguments().stream().allMatch(this::isVisible));
     }
 
     private String method(ExecutableElement method) {

@@ -141,7 +141,7 @@ record CallLambdaCheck(Mirrors mirrors, SourceIndex source, Findings findings) i
 
         private static boolean isOfObject(Element member) {
             return member instanceof ExecutableElement method
-                    && (ActorParts.isOfObject(method) || method.getSimpleName().contentEquals("getClass"));
+                    && (Members.isOfObject(method) || method.getSimpleName().contentEquals("getClass"));
         }
 
         /** The calls on the stand-in that stand in this lambda itself. */

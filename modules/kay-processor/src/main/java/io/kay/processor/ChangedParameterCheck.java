@@ -21,7 +21,7 @@ record ChangedParameterCheck(SourceIndex source, ActorParts parts, Findings find
                     && source.values(parameter).isEmpty()) {
                 new ValueChanges(source).lastChange(parameter)
                         .filter(change -> !wipesSecret(change))
-                        .ifPresent(change -> findings.refuse(change, parameter, ActorParts.path(parameter)
+                        .ifPresent(change -> findings.refuse(change, parameter, Places.path(parameter)
                                 + " is changed, but a handler gets a copy, so its caller sees no change; let "
                                 + method.getSimpleName() + " end with `return " + parameter.getSimpleName()
                                 + ";`, and use that answer"));

@@ -11,7 +11,6 @@ import com.palantir.javapoet.TypeName;
 /** Writes the expressions that make a value of its components, and that take one apart. */
 final class CompositeCode {
 
-    static final ClassName KEY_ADDRESS = ClassName.get("io.kay", "KeyAddress");
     static final ClassName VALUE_CLASS = ClassName.get("io.kay.internal.row.form", "ValueClass");
     private static final ClassName CONVERTER_TRIAL = ClassName.get("io.kay.internal.row.form", "ConverterTrial");
     private static final ClassName ADDRESS_KEYS = ClassName.get("io.kay.internal.message", "AddressKeys");
@@ -29,14 +28,14 @@ final class CompositeCode {
         if (composite.origin() instanceof Shape.Origin.Converted converted) {
             return CodeBlock.of("$T.fromStored($L)", converted.converter(), arguments.getFirst());
         } else if (composite.origin() instanceof Shape.Origin.Filled) {
-            return CodeBlock.of("$T.<$T>create($T.class,$W$L)", VALUE_CLASS, composite.type(), raw(composite.type()),
+            return CodeBlock.of("$T.<$T>create($T.class,$W$L)", VALUE_CLASS, composite.type(), Names.raw(composite.type()),
                     IntStream.range(0, arguments.size())
                             .mapToObj(
                                     i -> CodeBlock.of("$S, $L", composite.components().get(i).name(), arguments.get(i)))
                             .collect(CodeBlock.joining(",$W")));
         }
         return composite.isKeyAddress()
-                ? CodeBlock.of("new $T<>($T.class, $L)", KEY_ADDRESS, addressed(composite), arguments.getFirst())
+                ? CodeBlock.of("new $T<>($T.class, $L)", Names.KEY_ADDRESS, addressed(composite), arguments.getFirst())
                 : CodeBlock.of("new $T($L)", composite.type(), CodeBlock.join(arguments, ",$W"));
     }
 
@@ -55,20 +54,16 @@ final class CompositeCode {
                     : value);
         } else if (composite.origin() instanceof Shape.Origin.Filled) {
             return CodeBlock.of("$T.<$T>get($L, $T.class, $S)", VALUE_CLASS, component.shape().type().box(), value,
-                    raw(composite.type()), component.name());
+                    Names.raw(composite.type()), component.name());
         } else if (!composite.isKeyAddress()) {
             return CodeBlock.of("$L.$L()", value, component.name());
         }
         TypeName key = component.shape().type().box();
         return CodeBlock.of("$T.<$T>key($L, $T.class, $T.class)", ADDRESS_KEYS, key, value, addressed(composite),
-                raw(key));
+                Names.raw(key));
     }
 
     private static TypeName addressed(Shape.Composite address) {
         return ((ParameterizedTypeName) address.type()).typeArguments().getFirst();
-    }
-
-    static TypeName raw(TypeName type) {
-        return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
     }
 }

@@ -34,7 +34,7 @@ record Constraints(Mirrors mirrors) {
         return Stream
                 .concat(declaration.getAnnotationMirrors().stream(),
                         declaration instanceof TypeElement ? Stream.of() : inside(typeOf(declaration)))
-                .flatMap(BeanAnnotationCheck::repeated)
+                .flatMap(Annotations::repeated)
                 .filter(annotation -> composition(annotation).anyMatch(CONSTRAINT.asMatchPredicate()));
     }
 
@@ -120,7 +120,7 @@ record Constraints(Mirrors mirrors) {
 
     private Stream<String> composition(AnnotationMirror annotation) {
         Set<String> names = new HashSet<>();
-        BeanAnnotationCheck.composition(mirrors.element(annotation.getAnnotationType()), names);
+        Annotations.composition(mirrors.element(annotation.getAnnotationType()), names);
         return names.stream();
     }
 

@@ -31,7 +31,7 @@ record ConverterCheck(Mirrors mirrors, Findings findings) implements Check<TypeE
         ClassName name = ClassName.get(mirrors.element(type));
         return name.isBoxedPrimitive() || JdkValue.of(name).isPresent()
                 || List.<TypeName>of(ClassName.get(String.class), Names.BIG_DECIMAL, Names.ID,
-                        CompositeCode.KEY_ADDRESS)
+                        Names.KEY_ADDRESS)
                         .contains(name);
     }
 

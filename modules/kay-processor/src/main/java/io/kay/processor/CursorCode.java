@@ -229,7 +229,7 @@ final class CursorCode {
                 }
             }
             case Shape.Mapping mapping -> {
-                String local = local(shape, CompositeCode.raw(mapping.type()).equals(Names.MAP)
+                String local = local(shape, Names.raw(mapping.type()).equals(Names.MAP)
                         ? CodeBlock.of("distinct($L)", present)
                         : present, name);
                 putCounted(name, this::put, counting -> forEachEntry(mapping, local, path, name, this::put, counting));

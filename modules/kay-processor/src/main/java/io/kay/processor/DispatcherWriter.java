@@ -75,7 +75,7 @@ final class DispatcherWriter {
         received().forEach(handler -> dispatcher.addMethod(broadcastLoop(handler)));
         questions().forEach(handler -> dispatcher.addMethod(collectLoop(handler)));
         new AlarmWriter(actor, undo).addToDispatcher(dispatcher, buffers, actor.handlers().size());
-        MigrationCode.addTo(dispatcher, actor);
+        addMigrations(dispatcher);
         return dispatcher.build();
     }
 
@@ -493,5 +493,23 @@ final class DispatcherWriter {
 
     private static String worldArgument(Handler handler) {
         return handler.wantsWorld() ? ", world" : "";
+    }
+
+    /** Lets the dispatcher pass a call on to its flyweight, whose accessors then work on the row itself. */
+    // @Override
+    // public Object migrate(int number, Object[] former, World world) { return self.migrate$(number, former, world); }
+    private void addMigrations(TypeSpec.Builder dispatcher) {
+        if (actor.base().getEnclosedElements().stream().anyMatch(it -> it.getSimpleName().contentEquals("migrate$"))) {
+            dispatcher.addSuperinterface(ClassName.get("io.kay.internal.dispatch.plain", "Migrating"))
+                    .addMethod(MethodSpec.methodBuilder("migrate")
+                            .addAnnotation(Override.class)
+                            .addModifiers(Modifier.PUBLIC)
+                            .returns(Object.class)
+                            .addParameter(int.class, "number")
+                            .addParameter(Object[].class, "former")
+                            .addParameter(Names.WORLD, "world")
+                            .addStatement("return self.migrate$$(number, former, world)")
+                            .build());
+        }
     }
 }

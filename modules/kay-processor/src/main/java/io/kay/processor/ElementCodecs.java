@@ -137,10 +137,10 @@ final class ElementCodecs {
 
     /** A name that {@link TypeQualifier} has qualified contains dots. */
     private static String simpleName(Shape element) {
-        return PageTypes.simpleName(raw(element.type()).toString());
+        return Names.simpleName(raw(element.type()).toString());
     }
 
     private static TypeName raw(TypeName type) {
-        return type instanceof ArrayTypeName array ? raw(array.componentType()).box() : CompositeCode.raw(type);
+        return type instanceof ArrayTypeName array ? raw(array.componentType()).box() : Names.raw(type);
     }
 }

@@ -43,7 +43,7 @@ record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Findings findings
         Element declaration = member.declaration();
         for (AnnotationMirror written : declaration.getAnnotationMirrors()
                 .stream()
-                .flatMap(BeanAnnotationCheck::repeated)
+                .flatMap(Annotations::repeated)
                 .toList()) {
             List<EntityRules.Lost> lost = mappings(written, new HashSet<>())
                     .flatMap(mapping -> new EntityRules(member, mapping).lost())

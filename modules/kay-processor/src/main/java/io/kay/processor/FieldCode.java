@@ -17,9 +17,6 @@ import io.kay.processor.PlainField.Kind;
  */
 record FieldCode(PlainField field, String actor, boolean isValidated, boolean hasLooseBounds) {
 
-    /** Those that an accessor takes over from its field. */
-    static final String[] ANNOTATIONS = {"Backfill", "Formerly", "Hidden", "Index", "Key", "MaxLength", "OrderedIndex"};
-
     /** Declares the variables by which the statements of a field find out whether they apply. */
     static final String MASKS = "long reads = use.reads(), writes = use.writes();\n";
 
@@ -97,7 +94,7 @@ record FieldCode(PlainField field, String actor, boolean isValidated, boolean ha
         }
         boolean inRow = field.kind() != Kind.WORLD && field.kind() != Kind.OWN_ID;
         return (inRow
-                ? "\n" + PlainModel.annotations(field.element(), ANNOTATIONS) + marks() + "abstract "
+                ? "\n" + PlainModel.annotations(field.element(), PlainField.ANNOTATIONS) + marks() + "abstract "
                         + field.storedType().orElseThrow() + " " + field.name() + "();"
                 : "")
                 + filled(code + (field.kind() == Kind.MAP ? MAP_VIEW : field.isView() ? LIST_VIEW : ""));

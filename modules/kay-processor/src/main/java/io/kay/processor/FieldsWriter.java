@@ -81,7 +81,7 @@ final class FieldsWriter {
             growing(path, growing);
         } else if (field.form().map(Shape.Composite::origin).orElse(null) instanceof Shape.Origin.Converted converted
                 && converted.form().startsWith("$")) {
-            add(path, FIELD, List.of(CompositeCode.raw(field.declaredType()), actor.name()), field.declaredType());
+            add(path, FIELD, List.of(Names.raw(field.declaredType()), actor.name()), field.declaredType());
         } else {
             scalar(path, field.isAlarm() ? ClassName.get(Instant.class) : field.declaredType());
         }

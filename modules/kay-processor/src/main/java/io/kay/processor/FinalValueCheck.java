@@ -65,7 +65,7 @@ record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Fi
                         .map(_ -> Members.path(field) + ": each partition gets a generator with this seed, and again at"
                                 + " each start, so its numbers repeat; " + CopiedRandomCheck.OWN_GENERATOR))
                 .or(() -> mutable(value, field, given, new HashSet<>()).filter(_ -> !isOnlyRead(field))
-                        .map(type -> SharedFieldCheck.sharedObject(field, type, isPlain, mirrors)))
+                        .map(type -> MutableTypes.sharedObject(field, type, isPlain, mirrors)))
                 .ifPresent(text -> findings.refuse(value, field, text));
     }
 

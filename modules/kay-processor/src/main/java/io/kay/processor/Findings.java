@@ -126,7 +126,7 @@ final class Findings {
 
     private String withWaiver(String text, Element place) {
         return text.contains("@SuppressWarnings") ? text
-                : text + ". If you mean it, write " + waiver() + " on " + ActorParts.path(place);
+                : text + ". If you mean it, write " + waiver() + " on " + Places.path(place);
     }
 
     private String withSilence(String text) {

@@ -47,7 +47,7 @@ record HandlerScopedTypes(Mirrors mirrors) {
     /** Whether a method handles a message, a birth or an alarm, or is an online migration. */
     boolean isHandler(Element method) {
         return Stream.of(Names.RECEIVE, Names.SPAWN, Names.ON_ALARM).anyMatch(marker -> mirrors.has(method, marker))
-                || (method instanceof ExecutableElement marked && OnlineMigrationCode.of(mirrors, marked).isPresent());
+                || (method instanceof ExecutableElement marked && OnlineMigration.of(mirrors, marked).isPresent());
     }
 
     /** A class and what it inherits from. */

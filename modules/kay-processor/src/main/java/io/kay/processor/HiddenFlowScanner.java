@@ -72,7 +72,7 @@ final class HiddenFlowScanner extends CodeScanner {
                 checkNamed(call.getArguments().getLast(), setter, setter);
             }
             if (call.getMethodSelect() instanceof MemberSelectTree member
-                    && StoredTexts.INSERTIONS.contains(member.getIdentifier().toString())) {
+                    && Names.INSERTIONS.contains(member.getIdentifier().toString())) {
                 check(call.getArguments().getLast(), member.getExpression());
             }
         }

@@ -186,7 +186,7 @@ record MappedMember(Mirrors mirrors, TypeElement actor, TypeElement owner, Eleme
     private static Stream<AnnotationMirror> annotations(Element element, String simpleName) {
         return element.getAnnotationMirrors()
                 .stream()
-                .flatMap(BeanAnnotationCheck::repeated)
+                .flatMap(Annotations::repeated)
                 .filter(mark -> mark.getAnnotationType().asElement().getSimpleName().contentEquals(simpleName));
     }
 }

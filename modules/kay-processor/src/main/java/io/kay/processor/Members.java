@@ -184,9 +184,33 @@ final class Members {
         return marked.isEmpty() ? all.stream().filter(each -> each.getParameters().isEmpty()).toList() : marked;
     }
 
+    /** Whether a generated subclass in the package of the actor type overrides a method. */
+    boolean canOverride(ExecutableElement method) {
+        Set<Modifier> modifiers = method.getModifiers();
+        return !modifiers.contains(Modifier.STATIC) && !modifiers.contains(Modifier.PRIVATE)
+                && !isOfObject(method)
+                && (modifiers.contains(Modifier.PUBLIC) || modifiers.contains(Modifier.PROTECTED)
+                        || mirrors.packageOf(method).equals(mirrors.packageOf(type)))
+                && Stream
+                        .concat(Stream.of(method.getReturnType()), method.getParameters().stream().map(Element::asType))
+                        .allMatch(this::isVisible);
+    }
+
+    private boolean isVisible(TypeMirror used) {
+        return used.getKind() != TypeKind.DECLARED
+                || (mirrors.visible(mirrors.element(used), mirrors.packageOf(type))
+                        && ((DeclaredType) used).getTypeArguments().stream().allMatch(this::isVisible));
+    }
+
     /** The signature of a possibly inherited method in this type, with type arguments filled in. */
     ExecutableType signature(ExecutableElement method) {
         return (ExecutableType) mirrors.types().asMemberOf((DeclaredType) base.asType(), method);
+    }
+
+    /** Whether a method is one of those that classes override from {@code Object}. */
+    static boolean isOfObject(ExecutableElement method) {
+        return Set.of("toString0", "hashCode0", "equals1")
+                .contains(method.getSimpleName().toString() + method.getParameters().size());
     }
 
     /** The class that a method is written in. */

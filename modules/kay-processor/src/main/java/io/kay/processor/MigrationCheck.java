@@ -31,17 +31,17 @@ record MigrationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
     }
 
     void check(PlainModel actor) {
-        MigrationCode code = new MigrationCode(mirrors, actor);
+        Migrations migrations = new Migrations(mirrors, actor.members());
         Map<String, TypeMirror> returned = new HashMap<>();
         ExecutableElement previous = null;
-        for (ExecutableElement method : code.all()) {
-            report(method, actor.type(), mistake(method, actor, code));
-            int number = code.number(method);
-            if (previous == null ? number < 1 : number != code.number(previous) + 1) {
+        for (ExecutableElement method : migrations.all()) {
+            report(method, actor.type(), mistake(method, actor, migrations));
+            int number = migrations.number(method);
+            if (previous == null ? number < 1 : number != migrations.number(previous) + 1) {
                 report(method, actor.type(),
                         "the migrations of a class count from 1 without gaps, so that a missing one"
                                 + " is noticed; change " + number + " to "
-                                + (previous == null ? 1 : code.number(previous) + 1));
+                                + (previous == null ? 1 : migrations.number(previous) + 1));
             }
             previous = method;
             for (VariableElement parameter : method.getParameters()) {
@@ -64,7 +64,7 @@ record MigrationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
                 && mirrors.isRecord(mirrors.element(method.getReturnType()));
     }
 
-    private String mistake(ExecutableElement method, PlainModel actor, MigrationCode code) {
+    private String mistake(ExecutableElement method, PlainModel actor, Migrations migrations) {
         Members members = actor.members();
         for (Modifier modifier : List.of(Modifier.PUBLIC, Modifier.PRIVATE, Modifier.STATIC)) {
             if (method.getModifiers().contains(modifier)) {
@@ -74,16 +74,16 @@ record MigrationCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
         boolean isVoid = method.getReturnType().getKind() == TypeKind.VOID;
         if (members.isHandler(method) || mirrors.has(method, Names.ON_ALARM)) {
             return "a migration cannot be a handler too; write two methods";
-        } else if (!new CallCode(mirrors, actor).isOverridden(method)) {
+        } else if (!members.canOverride(method)) {
             return "generated code cannot reach it; make an inherited migration protected, and none of its types private";
         } else if (!method.getTypeParameters().isEmpty() || !method.getThrownTypes().isEmpty()) {
             return "a migration has no type parameters and no throws clause; remove them";
-        } else if (code.all().stream().filter(each -> each.getSimpleName().equals(method.getSimpleName())).count()
+        } else if (migrations.all().stream().filter(each -> each.getSimpleName().equals(method.getSimpleName())).count()
                 > 1) {
             return "another migration has this name, which is stored; rename the newer one";
         } else if (method.getParameters().stream().anyMatch(each -> mirrors.is(each.asType(), Names.WORLD))) {
             return "the parameters of a migration are stored fields; declare a field: private World world";
-        } else if (code.isOnline(method)) {
+        } else if (migrations.isOnline(method)) {
             return method.getParameters().isEmpty() && (isVoid || actor.result(method).equals(Names.FATE)) ? ""
                     : "an online migration has no parameters, and returns void or Fate; keep the fields that it reads"
                             + " until it has finished";

@@ -1,52 +1,22 @@
 package io.kay.processor;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.Modifier;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.TypeMirror;
 
-import com.palantir.javapoet.ClassName;
-import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeName;
-import com.palantir.javapoet.TypeSpec;
 
 /** The code by which a start calls the migrations of a plain class. They are no handlers, so no message can reach them. */
 record MigrationCode(Mirrors mirrors, PlainModel actor) {
 
-    /** The migrations of both kinds, in their order. */
-    List<ExecutableElement> all() {
-        return actor.members()
-                .all()
-                .stream()
-                .filter(method -> mirrors.has(method, Names.MIGRATION))
-                .sorted(Comparator.comparingInt(this::number))
-                .toList();
-    }
-
     private List<ExecutableElement> atStart() {
-        return all().stream().filter(method -> !isOnline(method)).toList();
+        return new Migrations(mirrors, actor.members()).atStart();
     }
 
-    /** Zero if the annotation has no number, which javac reports. */
-    int number(ExecutableElement method) {
-        return attribute(method, "value").orElse(0) instanceof Integer number ? number : 0;
-    }
-
-    boolean isOnline(ExecutableElement method) {
-        return attribute(method, "online").equals(Optional.of(true));
-    }
-
-    private Optional<Object> attribute(ExecutableElement method, String name) {
-        return mirrors.annotation(method, Names.MIGRATION)
-                .stream()
-                .flatMap(annotation -> annotation.getElementValues().entrySet().stream())
-                .filter(entry -> entry.getKey().getSimpleName().contentEquals(name))
-                .map(entry -> entry.getValue().getValue())
-                .findFirst();
+    private int number(ExecutableElement method) {
+        return new Migrations(mirrors, actor.members()).number(method);
     }
 
     /** Precedes the expression that calls the actor's constructor. */
@@ -113,23 +83,5 @@ record MigrationCode(Mirrors mirrors, PlainModel actor) {
         return "if (number == %s) %sthis.%s(%s);\n".formatted(number(method),
                 actor.result(method).equals(TypeName.VOID) ? "" : "return ", method.getSimpleName(),
                 String.join(", ", arguments));
-    }
-
-    /** Lets the dispatcher pass a call on to its flyweight, whose accessors then work on the row itself. */
-    // @Override
-    // public Object migrate(int number, Object[] former, World world) { return self.migrate$(number, former, world); }
-    static void addTo(TypeSpec.Builder dispatcher, ActorModel actor) {
-        if (actor.base().getEnclosedElements().stream().anyMatch(it -> it.getSimpleName().contentEquals("migrate$"))) {
-            dispatcher.addSuperinterface(ClassName.get("io.kay.internal.dispatch.plain", "Migrating"))
-                    .addMethod(MethodSpec.methodBuilder("migrate")
-                            .addAnnotation(Override.class)
-                            .addModifiers(Modifier.PUBLIC)
-                            .returns(Object.class)
-                            .addParameter(int.class, "number")
-                            .addParameter(Object[].class, "former")
-                            .addParameter(Names.WORLD, "world")
-                            .addStatement("return self.migrate$$(number, former, world)")
-                            .build());
-        }
     }
 }

@@ -79,7 +79,7 @@ final class MigrationParameterCheck {
                                     || mirrors.formerNames(each).contains(name))
                             .findFirst();
                     new MigrationParameterCheck(source, path, parameter).lostChange(field)
-                            .ifPresent(change -> findings.refuse(change, parameter, ActorParts.path(parameter)
+                            .ifPresent(change -> findings.refuse(change, parameter, Places.path(parameter)
                                     + " is changed, but a migration gets a copy, so the change is lost; "
                                     + field.map(found -> "assign the result to this." + found.getSimpleName())
                                             .orElse("assign the result to a field, or return it in a record")));

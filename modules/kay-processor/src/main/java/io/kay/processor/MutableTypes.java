@@ -56,7 +56,7 @@ record MutableTypes(Mirrors mirrors, TypeElement actor) {
     /** Whether the class of a final collection seems to let others change it. Its code may be out of sight. */
     private boolean mayChange(VariableElement collection) {
         TypeElement owner = Members.declaring(collection);
-        return !mirrors.isRecord(owner) && !SharedFieldCheck.isGiven(collection, mirrors);
+        return !mirrors.isRecord(owner) && !isGiven(collection, mirrors);
     }
 
     /** Whether a type is a number, a text, a time or the like. */
@@ -115,5 +115,24 @@ record MutableTypes(Mirrors mirrors, TypeElement actor) {
     /** The first two names of a package stand for the application. Unlike its sources, each build has the same. */
     private List<String> root(TypeElement type) {
         return Stream.of(mirrors.packageOf(type).getQualifiedName().toString().split("\\.", -1)).limit(2).toList();
+    }
+
+    /** Whether a constructor has a parameter that fits a field. */
+    static boolean isGiven(VariableElement field, Mirrors mirrors) {
+        return ElementFilter.constructorsIn(Members.declaring(field).getEnclosedElements())
+                .stream()
+                .flatMap(constructor -> constructor.getParameters().stream())
+                .anyMatch(parameter -> mirrors.types().isAssignable(parameter.asType(), field.asType()));
+    }
+
+    /** The error for a final field that holds an object of some type. */
+    static String sharedObject(VariableElement field, TypeMirror type, boolean isPlain, Mirrors mirrors) {
+        String name = type.getKind() == TypeKind.DECLARED ? mirrors.element(type).getSimpleName().toString() : "array";
+        String declared = mirrors.display(field.asType()) + " " + field.getSimpleName();
+        return Members.path(field) + ": instances share this " + (name.isEmpty() ? "object" : name)
+                + ", and nothing stores it; for the data of one instance, "
+                + (isPlain ? "remove final: `private " + declared + "`" : "declare an abstract accessor")
+                + ". If the object is thread-safe and meant for all, write `static final " + declared
+                + "`, or inject a bean";
     }
 }

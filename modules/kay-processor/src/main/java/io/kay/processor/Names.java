@@ -15,6 +15,8 @@ import javax.lang.model.element.TypeElement;
 import com.palantir.javapoet.AnnotationSpec;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.MethodSpec;
+import com.palantir.javapoet.ParameterizedTypeName;
+import com.palantir.javapoet.TypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +89,7 @@ final class Names {
     static final ClassName KEY_DEFINITION = ClassName.get("io.kay.internal.dispatch", "KeyDefinition");
 
     /** The class of the processor, which names all the others here: it is not referred to. */
+    static final ClassName KEY_ADDRESS = ClassName.get("io.kay", "KeyAddress");
     static final ClassName MIGRATION = ClassName.get("io.kay.migration", "Migration");
     static final ClassName PROCESSOR = ClassName.get("io.kay.processor", "KayProcessor");
 
@@ -105,6 +108,9 @@ final class Names {
     static final String PLAIN = "__Plain";
     /** Begins the name of that class's handler for a method of the plain class. */
     static final String WRAPPER = "on$";
+
+    /** The methods of lists and maps whose last argument becomes an element. */
+    static final List<String> INSERTIONS = List.of("add", "insert", "set", "put");
 
     private Names() {}
 
@@ -187,6 +193,14 @@ final class Names {
     /** The name of a method or variable for a class: {@code tick} for {@code Tick}. */
     static String decapitalized(String simpleName) {
         return simpleName.substring(0, 1).toLowerCase(Locale.ROOT) + simpleName.substring(1);
+    }
+
+    static TypeName raw(TypeName type) {
+        return type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
+    }
+
+    static String simpleName(String path) {
+        return path.substring(path.lastIndexOf('.') + 1);
     }
 
     /** The name by which queries know a field, such as {@code HOME_CITY} for {@code home.city}. */

@@ -52,7 +52,7 @@ record NeverNull(Mirrors mirrors, ActorParts parts) {
             return "use isEmpty() and Optional.empty()";
         }
         return isKaysArgument(declaration) ? "remove the test"
-                : "annotate " + ActorParts.path(declaration) + " with @Nullable";
+                : "annotate " + Places.path(declaration) + " with @Nullable";
     }
 
     static boolean isKaysArgument(Element parameter) {

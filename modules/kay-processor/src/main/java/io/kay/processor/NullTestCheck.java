@@ -102,7 +102,7 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
         if (named == null || !seen.add(named)) {
             return Optional.empty();
         } else if (parts.isState(named) || isArgument(named)) {
-            return Optional.of(new Place(named, named, ActorParts.path(named)));
+            return Optional.of(new Place(named, named, Places.path(named)));
         }
         Optional<VariableElement> field = field(named);
         if (field.isPresent() && mirrors.isRecord(Members.declaring(named))) {
@@ -117,7 +117,7 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
         }
         // The body of a getter in another file is out of sight, so its name must do.
         return field.filter(state -> values.isEmpty() && parts.isState(state) && neverNull.holds(named))
-                .map(state -> new Place(state, state, ActorParts.path(state)));
+                .map(state -> new Place(state, state, Places.path(state)));
     }
 
     /** Whether a variable is a handler's parameter. That of a lambda has the same kind, and the same owner. */
@@ -150,7 +150,7 @@ record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Neve
     private boolean isInMethodOfObject(TreePath test) {
         return SourceIndex.around(test, Tree.Kind.METHOD)
                 .filter(path -> source.element(path) instanceof ExecutableElement method
-                        && ActorParts.isOfObject(method))
+                        && Members.isOfObject(method))
                 .isPresent();
     }
 

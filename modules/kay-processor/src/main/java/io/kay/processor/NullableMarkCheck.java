@@ -40,7 +40,7 @@ record NullableMarkCheck(Mirrors mirrors, ActorParts parts, Findings findings) i
     private void warn(VariableElement variable, TypeElement actor, String reason) {
         if (Nullness.isOn(variable) || Nullness.isOn(variable.asType())) {
             findings.advise(variable, actor,
-                    ActorParts.path(variable) + ": @Nullable has no effect, because " + reason);
+                    Places.path(variable) + ": @Nullable has no effect, because " + reason);
         }
     }
 }

@@ -2,40 +2,16 @@ package io.kay.processor;
 
 import static io.kay.processor.PlainModel.join;
 
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.TypeElement;
 
 import com.palantir.javapoet.ClassName;
 
-/** The message and the mark of a migration that runs beside the traffic; see the engine's {@code OnlineMigration}. */
+/** The message of a migration that runs beside the traffic; see the engine's {@code OnlineMigration}. */
 record OnlineMigrationCode(ExecutableElement method, int number) {
 
-    /** Those of an actor class, by their numbers. */
-    static List<OnlineMigrationCode> all(Mirrors mirrors, TypeElement type) {
-        return new Members(mirrors, type).all()
-                .stream()
-                .flatMap(method -> of(mirrors, method).stream())
-                .sorted(Comparator.comparingInt(OnlineMigrationCode::number))
-                .toList();
-    }
-
-    static List<ExecutableElement> methods(Mirrors mirrors, TypeElement type) {
-        return all(mirrors, type).stream().map(OnlineMigrationCode::method).toList();
-    }
-
-    static Optional<OnlineMigrationCode> of(Mirrors mirrors, ExecutableElement method) {
-        return mirrors.annotation(method, Names.MIGRATION)
-                .filter(mark -> mirrors.value(mark, "online").getValue() instanceof Boolean online && online)
-                .map(mark -> mirrors.value(mark, "value").getValue() instanceof Integer number
-                        ? new OnlineMigrationCode(method, number)
-                        : null);
-    }
-
-    RowLayout.Field mark() {
-        return RowLayout.Field.hidden("migration" + number, RowLayout.FLAG);
+    OnlineMigrationCode(OnlineMigration migration) {
+        this(migration.method(), migration.number());
     }
 
     private String record() {

@@ -85,11 +85,11 @@ final class PageModule {
                 .toList();
         String handlersPath = types.handlers(path);
         members.at(handlersPath)
-                .declare("interface " + PageTypes.simpleName(handlersPath) + " " + PageTypes.body(handlers));
+                .declare("interface " + Names.simpleName(handlersPath) + " " + PageTypes.body(handlers));
         String others = messages.stream()
                 .filter(message -> !trait.equals(message.declaration().record().getEnclosingElement()))
                 .map(message -> types.record(message.shape()))
-                .map(name -> PageTypes.simpleName(name) + ": " + name)
+                .map(name -> Names.simpleName(name) + ": " + name)
                 .collect(Collectors.joining(", "));
         String end = others.isEmpty() ? ")" : ", () => ({ " + others + " }))";
         String type = "kay.Trait<" + path + ", " + handlersPath + ">";

@@ -83,7 +83,7 @@ final class PageTypes {
         }
         String path = newPath(enumeration.type());
         module.at(path)
-                .declare("type " + simpleName(path) + " = "
+                .declare("type " + Names.simpleName(path) + " = "
                         + enumeration.constants().stream().map(PageKinds::quoted).collect(Collectors.joining(" | "))
                         + ";");
         return path;
@@ -100,7 +100,7 @@ final class PageTypes {
                 .stream()
                 .map(component -> "readonly " + component.name() + ": " + of(component.shape()) + ";")
                 .toList();
-        module.at(path).declare("interface " + simpleName(path) + " " + body(components));
+        module.at(path).declare("interface " + Names.simpleName(path) + " " + body(components));
         return path;
     }
 
@@ -121,7 +121,7 @@ final class PageTypes {
         List<String> traits =
                 mirrors.traits(type).stream().filter(trait -> !trait.equals(type)).map(this::actor).toList();
         module.at(path)
-                .declare("interface " + simpleName(path)
+                .declare("interface " + Names.simpleName(path)
                         + (traits.isEmpty() ? "" : " extends " + String.join(", ", traits)) + " "
                         + body(List.of("readonly " + PageKinds.quoted(name.canonicalName()) + ": never;")));
         return path;
@@ -150,9 +150,5 @@ final class PageTypes {
 
     private boolean isInPackage(String path) {
         return mirrors.elements().getTypeElement(packageName.isEmpty() ? path : packageName + "." + path) != null;
-    }
-
-    static String simpleName(String path) {
-        return path.substring(path.lastIndexOf('.') + 1);
     }
 }

@@ -104,7 +104,7 @@ final class PlacementCheck implements Check<List<TypeElement>> {
         Element component = component(element, owner).orElse(element);
         Stream.of(element, component)
                 .flatMap(each -> each.getAnnotationMirrors().stream())
-                .flatMap(BeanAnnotationCheck::repeated)
+                .flatMap(Annotations::repeated)
                 .map(AnnotationMirror::getAnnotationType)
                 .map(mirrors::element)
                 .filter(annotation -> annotation.getQualifiedName().toString().startsWith("io.kay."))

@@ -17,7 +17,14 @@ record Places(Mirrors mirrors) {
 
     /** A class as {@code Cart}, a member as {@code Cart.total}, and a parameter as {@code Cart.add(count)}. */
     static String path(Element element) {
-        return element instanceof TypeElement type ? Names.display(type) : ActorParts.path(element);
+        if (element instanceof TypeElement type) {
+            return Names.display(type);
+        } else if (element.getKind() == ElementKind.CONSTRUCTOR) {
+            return "the constructor of " + Names.display(Members.declaring(element));
+        }
+        return element.getEnclosingElement() instanceof ExecutableElement method
+                ? Members.path(method) + "(" + element.getSimpleName() + ")"
+                : Members.path(element);
     }
 
     /** A class and its supertypes, with their instance fields and methods. */
@@ -42,7 +49,7 @@ record Places(Mirrors mirrors) {
     boolean hasFormOfCall(Element element) {
         return element instanceof ExecutableElement method && method.getKind() == ElementKind.METHOD
                 && method.getModifiers().contains(Modifier.PUBLIC) && !method.getModifiers().contains(Modifier.STATIC)
-                && !ActorParts.isOfObject(method) && !mirrors.has(method, Names.ON_ALARM) && !takesRecord(method)
+                && !Members.isOfObject(method) && !mirrors.has(method, Names.ON_ALARM) && !takesRecord(method)
                 && !mirrors.has(Members.declaring(method), Names.ACTOR_TRAIT);
     }
 
@@ -85,7 +92,7 @@ record Places(Mirrors mirrors) {
     private boolean isMarked(Element element, String start) {
         Set<String> names = new HashSet<>();
         element.getAnnotationMirrors()
-                .forEach(mark -> BeanAnnotationCheck.composition(mirrors.element(mark.getAnnotationType()), names));
+                .forEach(mark -> Annotations.composition(mirrors.element(mark.getAnnotationType()), names));
         return names.stream().anyMatch(name -> name.startsWith(start));
     }
 }

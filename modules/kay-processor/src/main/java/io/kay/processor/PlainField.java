@@ -22,6 +22,10 @@ import com.palantir.javapoet.TypeName;
 record PlainField(VariableElement element, TypeName type, TypeMirror mirror, Kind kind, List<TypeName> arguments,
         boolean isMutable, long bit) {
 
+    /** The annotations that an accessor takes over from its field. */
+    static final List<String> ANNOTATIONS =
+            List.of("Backfill", "Formerly", "Hidden", "Index", "Key", "MaxLength", "OrderedIndex");
+
     /** How the field is loaded and stored. */
     enum Kind {
         /** A primitive or an enum, which is no object of its own. */

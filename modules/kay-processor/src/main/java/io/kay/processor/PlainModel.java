@@ -67,10 +67,14 @@ record PlainModel(Members members, List<PlainField> fields, List<ExecutableEleme
 
     /** Repeats those annotations of an element that are kay's, and have one of some simple names. */
     static String annotations(Element element, String... names) {
+        return annotations(element, List.of(names));
+    }
+
+    static String annotations(Element element, List<String> names) {
         return element.getAnnotationMirrors()
                 .stream()
                 .filter(mirror -> mirror.getAnnotationType().toString().startsWith("io.kay.")
-                        && List.of(names).contains(mirror.getAnnotationType().asElement().getSimpleName().toString()))
+                        && names.contains(mirror.getAnnotationType().asElement().getSimpleName().toString()))
                 .map(mirror -> AnnotationSpec.get(mirror).toString().replace('\n', ' ') + " ")
                 .collect(Collectors.joining());
     }

@@ -59,7 +59,7 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
         }
         List<ExecutableElement> handlers =
                 Stream.of(calls, members.handlers(), members.alarmHandlers(),
-                        OnlineMigrationCode.methods(mirrors, type)).flatMap(List::stream).distinct().toList();
+                        OnlineMigration.methods(mirrors, type)).flatMap(List::stream).distinct().toList();
         Map<String, Reach> reaches = new HashMap<>();
         for (ExecutableElement handler : handlers) {
             new HandlerCheck(mirrors, diagnostics).checkCallable(handler, type, sources.reportable(handler, type));
@@ -193,7 +193,7 @@ record PlainReader(Mirrors mirrors, Diagnostics diagnostics, Sources sources) {
 
     private boolean looksLikeState(VariableElement field) {
         return mirrors.is(field.asType(), Names.WORLD) || mirrors.is(field.asType(), Names.ALARM)
-                || !PlainModel.annotations(field, FieldCode.ANNOTATIONS).isEmpty();
+                || !PlainModel.annotations(field, PlainField.ANNOTATIONS).isEmpty();
     }
 
     /** Whether a method of a plain class gets a record, and can be called through references. */

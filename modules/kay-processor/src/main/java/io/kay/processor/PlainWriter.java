@@ -158,7 +158,7 @@ final class PlainWriter {
         for (ExecutableElement accessor : actor.members().abstractMethods()) {
             Set<String> marks =
                     declared.computeIfAbsent(header(accessor, accessor.getSimpleName()), _ -> new LinkedHashSet<>());
-            Stream.of(FieldCode.ANNOTATIONS).forEach(mark -> marks.add(annotations(accessor, mark)));
+            PlainField.ANNOTATIONS.forEach(mark -> marks.add(annotations(accessor, mark)));
             marks.add(Nullness.mark(accessor, accessor.getReturnType()));
         }
         return join(List.copyOf(declared.entrySet()), "",
@@ -225,7 +225,7 @@ final class PlainWriter {
         boolean few = reach.used().size() <= MOST_IN_HANDLER;
         Predicate<PlainField> used = field -> few && reach.used().contains(field.name());
         Predicate<PlainField> written = field -> few && reach.written().contains(field.name());
-        Optional<OnlineMigrationCode> online = OnlineMigrationCode.of(mirrors, method);
+        Optional<OnlineMigrationCode> online = OnlineMigration.of(mirrors, method).map(OnlineMigrationCode::new);
         Signature signature = online.isPresent() ? ofOnline(online.get(), number)
                 : actor.calls().contains(method) ? ofCall(method) : ofMarked(method, number);
         boolean returns = !actor.result(method).equals(TypeName.VOID);
@@ -391,7 +391,7 @@ final class PlainWriter {
 
     /** A handler may call the setter of its key too, perhaps through a mapper. */
     private String guardedSetters() {
-        return join(actor.members().all().stream().filter(calls::isOverridden).toList(), "", method -> {
+        return join(actor.members().all().stream().filter(actor.members()::canOverride).toList(), "", method -> {
             String guard = new PlainAccessors(mirrors, actor.type()).guard(method);
             return guard.isEmpty() || method.getModifiers().contains(Modifier.ABSTRACT)
                     || !method.getThrownTypes().isEmpty() ? ""

@@ -292,7 +292,7 @@ sealed interface Shape {
 
         /** Whether it is a {@code KeyAddress}. Its one component is the key, and it is stored exactly as that. */
         boolean isKeyAddress() {
-            return type instanceof ParameterizedTypeName generic && generic.rawType().equals(CompositeCode.KEY_ADDRESS);
+            return type instanceof ParameterizedTypeName generic && generic.rawType().equals(Names.KEY_ADDRESS);
         }
 
         /** The class name without package and outer classes. */

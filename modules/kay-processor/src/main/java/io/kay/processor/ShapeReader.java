@@ -235,7 +235,7 @@ final class ShapeReader {
     /** The recipients of a broadcast share one record, so its {@code List} or {@code Map} is unmodifiable. */
     private boolean isReadAsMutable(TypeName collection) {
         return usage == Usage.PACKED || isInClass()
-                || !List.<TypeName>of(Names.LIST, Names.MAP).contains(CompositeCode.raw(collection));
+                || !List.<TypeName>of(Names.LIST, Names.MAP).contains(Names.raw(collection));
     }
 
     /** Only a plain class stores a change that a handler makes inside a value. With accessors it would be lost. */
@@ -308,7 +308,7 @@ final class ShapeReader {
         if (mirrors.is(type, Names.ID)) {
             return Optional.of(new Shape.Address(name));
         }
-        if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
+        if (mirrors.is(type, Names.KEY_ADDRESS)) {
             return usage == Usage.KEY ? unsupported(type, where, path) : readKeyAddress(type, name, where, path);
         }
         Optional<Converters.Converter> converter = converterOf(type, where, path);
@@ -535,7 +535,7 @@ final class ShapeReader {
     private boolean growsWithoutEnd(TypeName name) {
         return name instanceof ParameterizedTypeName generic && enclosing.stream()
                 .flatMap(Optional::stream)
-                .filter(outer -> CompositeCode.raw(outer).equals(generic.rawType())
+                .filter(outer -> Names.raw(outer).equals(generic.rawType())
                         && outer.toString().length() < name.toString().length())
                 .count() >= MAX_GROWTH;
     }

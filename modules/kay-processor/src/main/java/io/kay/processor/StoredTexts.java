@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredTexts {
 
-    /** The methods of lists and maps whose last argument becomes an element. */
-    static final List<String> INSERTIONS = List.of("add", "insert", "set", "put");
-
     /** A stored text, by the accessors that lead to it from the message. */
     record Text(List<String> path, int maxLength) {}
 
@@ -95,7 +92,7 @@ final class StoredTexts {
             }
             if (property.shape() instanceof Shape.Growing growing
                     && call.getMethodSelect() instanceof MemberSelectTree member
-                    && INSERTIONS.contains(member.getIdentifier().toString())
+                    && Names.INSERTIONS.contains(member.getIdentifier().toString())
                     && member.getExpression() instanceof MethodInvocationTree getter
                     && getter.getArguments().isEmpty() && calls(getter, property.getter())) {
                 growing.element().ifPresent(element -> stored(value, element, 0));

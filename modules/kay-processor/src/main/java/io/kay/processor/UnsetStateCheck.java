@@ -107,7 +107,7 @@ record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findi
                         members.abstractMethods()
                                 .stream()
                                 .filter(getter -> Members.isGetter(getter) && !members.keys().contains(name(getter)))
-                                .filter(getter -> mirrors.is(members.valueType(getter), CompositeCode.KEY_ADDRESS)))
+                                .filter(getter -> mirrors.is(members.valueType(getter), Names.KEY_ADDRESS)))
                 .filter(field -> !members.valueType(field).getKind().isPrimitive())
                 .toList();
     }

@@ -136,7 +136,7 @@ final class ValueUses {
             return;
         }
         uses.add(new Use(declared, context.role, context.member, context.isStoredForm));
-        if (mirrors.is(type, CompositeCode.KEY_ADDRESS)) {
+        if (mirrors.is(type, Names.KEY_ADDRESS)) {
             declared.getTypeArguments()
                     .stream()
                     .filter(actor -> actor.getKind() == TypeKind.DECLARED)

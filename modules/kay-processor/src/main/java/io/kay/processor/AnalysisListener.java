@@ -11,6 +11,11 @@ import com.sun.source.util.TaskListener;
 import com.sun.source.util.TreePath;
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.processor.source.EngineClasses;
+import io.kay.internal.processor.source.Mirrors;
+import io.kay.internal.processor.source.Names;
+import io.kay.internal.processor.source.Sources;
+
 /**
  * Has the code of each class checked after the compiler has attributed it, when all processors are done. Only javac
  * lets a processor do so.

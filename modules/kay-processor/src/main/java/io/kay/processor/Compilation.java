@@ -29,6 +29,40 @@ import javax.tools.StandardLocation;
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.JavaFile;
 
+import io.kay.internal.processor.model.ActorModel;
+import io.kay.internal.processor.model.Handler;
+import io.kay.internal.processor.model.MessageModel;
+import io.kay.internal.processor.model.PlainModel;
+import io.kay.internal.processor.model.Reach;
+import io.kay.internal.processor.read.ActorReader;
+import io.kay.internal.processor.read.DeclaredMessages;
+import io.kay.internal.processor.read.MessageReader;
+import io.kay.internal.processor.read.PlainReader;
+import io.kay.internal.processor.read.RefusalReader;
+import io.kay.internal.processor.read.TraitCheck;
+import io.kay.internal.processor.read.UnhandledMessages;
+import io.kay.internal.processor.read.UserAccessors;
+import io.kay.internal.processor.source.Diagnostics;
+import io.kay.internal.processor.source.EngineClasses;
+import io.kay.internal.processor.source.Javac;
+import io.kay.internal.processor.source.Members;
+import io.kay.internal.processor.source.MessageDeclaration;
+import io.kay.internal.processor.source.Mirrors;
+import io.kay.internal.processor.source.Names;
+import io.kay.internal.processor.source.Sources;
+import io.kay.internal.processor.source.UnresolvedTypes;
+import io.kay.internal.processor.write.CodecFileWriter;
+import io.kay.internal.processor.write.DefinitionWriter;
+import io.kay.internal.processor.write.FieldsWriter;
+import io.kay.internal.processor.write.TextLimitWriter;
+import io.kay.internal.processor.write.TraitDefinitionWriter;
+import io.kay.internal.processor.write.page.BrowserCodecWriter;
+import io.kay.internal.processor.write.page.PageFiles;
+import io.kay.internal.processor.write.page.PagePermissions;
+import io.kay.internal.processor.write.page.PageProgramWriter;
+import io.kay.internal.processor.write.plain.CallCode;
+import io.kay.internal.processor.write.plain.PlainWriter;
+
 /**
  * Takes the classes of one compilation as they come, round by round: reads, checks and writes. Classes that mention
  * types which do not exist yet wait, because another processor may be about to write these.

@@ -12,6 +12,11 @@ import javax.tools.Diagnostic.Kind;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.processor.check.code.UnrepeatableCallScanner;
+import io.kay.internal.processor.write.page.PageFiles;
+import io.kay.internal.processor.write.page.PagePermissions;
+import io.kay.internal.processor.write.page.PageProgramWriter;
+
 /**
  * The annotation processor of kay, found by compilers as a service. It looks at all classes, because messages carry no
  * annotation, and claims none.

@@ -5,6 +5,8 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.TypeElement;
 
+import io.kay.internal.processor.source.Mirrors;
+
 /**
  * Lombok adds its members in the first round of javac, before or after this processor, and then forces another round.
  * Only that one shows all of them. In Eclipse's compiler they are there from the start, and no round is forced.

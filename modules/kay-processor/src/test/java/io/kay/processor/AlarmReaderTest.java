@@ -10,6 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.kay.internal.processor.model.DurationText;
+
 /** Mistakes in alarms and their handlers. */
 class AlarmReaderTest extends RefusalTest {
 

@@ -29,7 +29,7 @@ import io.kay.fixtures.Slow;
 @Slow
 class EmittedJavaTest {
 
-    private static final Path SOURCES = Path.of("src", "main", "java", "io", "kay", "processor");
+    private static final Path SOURCES = Path.of("src", "main", "java");
     private static final Path RESOURCES = Path.of("src", "test", "resources");
 
     /** A member of a top-level class begins with four spaces and a word, and ends with a brace at the same place. */

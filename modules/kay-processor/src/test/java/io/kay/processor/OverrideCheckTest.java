@@ -11,6 +11,8 @@ import com.palantir.javapoet.ClassName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.kay.internal.processor.source.Names;
+
 /** A handler's parameters inherit kay's annotations, and an override that would lose another fails the build. */
 class OverrideCheckTest {
 

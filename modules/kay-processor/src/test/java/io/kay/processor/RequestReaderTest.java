@@ -2,6 +2,8 @@ package io.kay.processor;
 
 import org.junit.jupiter.api.Test;
 
+import io.kay.internal.processor.model.DurationText;
+
 class RequestReaderTest extends RefusalTest {
 
     @Test

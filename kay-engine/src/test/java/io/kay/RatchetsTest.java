@@ -23,6 +23,8 @@ class RatchetsTest {
 
     private static final JavaClasses ENGINE =
             new ClassFileImporter().importPath(ROOT.resolve("kay-engine/target/classes"));
+    private static final JavaClasses PROCESSOR =
+            new ClassFileImporter().importPath(ROOT.resolve("modules/kay-processor/target/classes"));
 
     private final Properties allowed = new Properties();
 
@@ -49,8 +51,11 @@ class RatchetsTest {
 
     @Test
     void classesThatAllNeedEachOtherInTheProcessor() {
-        Path compiled = ROOT.resolve("modules/kay-processor/target/classes");
-        holds("processor.knot",
-                List.copyOf(Knots.largestOf(Knots.namesOf(new ClassFileImporter().importPath(compiled)))));
+        holds("processor.knot", List.copyOf(Knots.largestOf(Knots.namesOf(PROCESSOR))));
+    }
+
+    @Test
+    void packagesThatAllNeedEachOtherInTheProcessor() {
+        holds("processor.packages", List.copyOf(Knots.largestOf(Knots.packagesOf(PROCESSOR))));
     }
 }

@@ -103,7 +103,7 @@ class BeanAnnotationCheckTest {
                 @Transactional abstract class Base {}                // ERROR Base: @Transactional … their classes
                 @ActorTrait interface Parked { @Scheduled @Scheduled default void charge() {} } // ERROR @OnAlarm
                 @SuppressWarnings("kay") @ActorType abstract class Car extends Base implements Actor<Car>, Parked {
-                    @UseCase void a() {}                             // ERROR @UseCase … ("kay") on Car.a
+                    @UseCase void a() {}                             // ERROR @UseCase … ("kay:bean-annotation") on Car.a
                     @javax.transaction.Transactional void b() {}     // ERROR World.offload
                     @CacheEvict void c() {}                          // ERROR keeps its old value
                     @#context.event.EventListener void d() {}        // ERROR listen in a bean

@@ -57,7 +57,7 @@ class EntityAnnotationCheckTest {
                 @SuppressWarnings("kay") @Entity @ActorType class Cart extends Base {
                     record Line(@Column(length = 9) String sku) {}          // ERROR Cart.Line.sku … @MaxLength(9)
                     static class Note { @Column(nullable = false) @other.NotNull String text; } // ERROR Note.text … @Valid
-                    @Id private long number;                                // ERROR @Key … ("kay") on Cart.number
+                    @Id private long number;                                // ERROR @Key … ("kay:entity-annotation") on Cart.number
                     @GeneratedValue private long serial;                    // ERROR @GeneratedKey
                     @Column(unique = true) private String mail = "";        // ERROR Cart.mail: @Column … @Unique
                     @Login private String login = "";                       // ERROR Cart.login: @Login … @Unique

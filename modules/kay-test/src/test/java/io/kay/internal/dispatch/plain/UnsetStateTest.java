@@ -145,14 +145,12 @@ class UnsetStateTest {
     @Test
     void aFieldThatNoCodeReadsNeedsNoValue() throws IOException {
         MarkedLines.assertFindings(directory, """
-                @ActorType public class User {
+                @ActorType public class User extends Base {
                     @Key private String login;
                     private String note, assignedFirst;
-                    String shared;
                     private String byGetter;                    // User.byGetter can be read
                     private String byOther;                     // User.byOther can be read
                     private String byInner;                     // User.byInner can be read
-                    String byNeighbour;                         // `@Nullable String byNeighbour;`
                     @io.kay.index.Index private String indexed; // User.indexed can be read
                     private String byQuery;                     // User.byQuery can be read
                     private String resetToken;                  // User.resetToken can be read
@@ -162,6 +160,10 @@ class UnsetStateTest {
                     public String byGetter() { return byGetter; }
                     static int length(User other) { return other.byOther.length(); }
                     private final class Inner { String show() { return byInner; } }
+                }
+                abstract class Base {
+                    protected String shared;
+                    protected String byNeighbour;               // `protected @Nullable String byNeighbour;`
                 }
                 interface Finder<A> {}
                 interface Users extends Finder<User> {
@@ -184,12 +186,13 @@ class UnsetStateTest {
                     public record Home(String city, Card card, List<String> keys) {}
                     @Key private String login;
                     private User.Role role;
-                    java.time.Instant seen;
+                    private java.time.Instant seen;
                     private Home home;
                     private byte[] hash;
                     @Unique private User.Role rank;
                     @Unique private int seat;
-                    public int show() { return System.identityHashCode(this); }
+                    public void touch() {}
+                    int show() { return System.identityHashCode(this); }
                 }
                 """;
         String output = Compiler.JAVAC.compile(directory.resolve("first"), List.of(), source);

@@ -76,8 +76,8 @@ final class Births {
      * to read its state lacks something, unless a migration shows that its instances are older.
      */
     boolean areKnown() {
-        return !creating().isEmpty() || (isByFirstCall() && (firstCalls.isEmpty()
-                || members.all().stream().anyMatch(method -> mirrors.has(method, Names.MIGRATION))));
+        return !creating().isEmpty() || (isByFirstCall()
+                && members.all().stream().anyMatch(method -> mirrors.has(method, Names.MIGRATION)));
     }
 
     /** Whether a method passes {@code this} on, or runs code without source, so that more may happen than it shows. */

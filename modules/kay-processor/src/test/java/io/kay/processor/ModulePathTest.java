@@ -16,24 +16,27 @@ import org.junit.jupiter.api.io.TempDir;
 /** The checks see the code and the waivers of a library in a module, as they do on the class path. */
 class ModulePathTest {
 
-    private static final Map<String, String> LIBRARY = Map.of("lib/Till.java", """
-            package lib;
-            public class Till { public static long charge(long cents) { return Disk.write(cents); } }
-            """, "lib/Disk.java", """
-            package lib;
-            class Disk {
-                static long write(long cents) {
-                    try (var _ = new java.io.FileWriter("till")) { return cents; } catch (java.io.IOException _) { return 0; }
-                }
-            }
-            """, "lib/Entity.java", """
-            package lib;
-            public abstract class Entity {
-                @io.kay.annotation.Key private long key;
-                @SuppressWarnings("kay") private String waived;
-                public String waived() { return waived; }
-            }
-            """);
+    private static final Map<String,
+            String> LIBRARY = Map.of("lib/Till.java", """
+                    package lib;
+                    public class Till { public static long charge(long cents) { return Disk.write(cents); } }
+                    """, "lib/Disk.java",
+                    """
+                            package lib;
+                            class Disk {
+                                static long write(long cents) {
+                                    try (var _ = new java.io.FileWriter("till")) { return cents; } catch (java.io.IOException _) { return 0; }
+                                }
+                            }
+                            """,
+                    "lib/Entity.java", """
+                            package lib;
+                            public abstract class Entity {
+                                @io.kay.annotation.Key private long key;
+                                @SuppressWarnings("kay") private String waived;
+                                public String waived() { return waived; }
+                            }
+                            """);
 
     private static final String ORDER = """
             package p; import io.kay.*; import io.kay.annotation.*;

@@ -295,25 +295,27 @@ class RepeatedEffectCheckTest {
                     public static String get() { return SHOP.get(); }
                     public static void set(String shop) { SHOP.set(shop); }
                 }"""));
-        List<String> files = List.of("""
-                @ActorType class Note {
-                    @Key private long key;
-                    public String carried() { return Values.TENANT.get() + Values.REGION.get() + lib.ShopContext.get(); }
-                    public String user() { return Values.USER.get(); } // write @SuppressWarnings("kay:thread-value") on Note.user
-                }""", """
-                class Values {
-                    static final ThreadLocal<String> TENANT = new ThreadLocal<>(), REGION = new ThreadLocal<>();
-                    static final ThreadLocal<String> USER = new ThreadLocal<>();
-                    static void enter(String tenant) { TENANT.set(tenant); }
-                    static void signIn(String user) { USER.set(user); REGION.set(user); }
-                }""", """
-                class Tenants implements io.kay.route.ContextPropagator {
-                    static final Object OF_REGIONS = new Carrier(Values.REGION);
-                    public void handle(String context) { Values.enter(context); lib.ShopContext.set(context); }
-                }
-                record Carrier(ThreadLocal<String> value) implements io.kay.route.ContextPropagator {
-                    public void handle(String context) { value.set(context); }
-                }""");
+        List<String> files = List.of(
+                """
+                        @ActorType class Note {
+                            @Key private long key;
+                            public String carried() { return Values.TENANT.get() + Values.REGION.get() + lib.ShopContext.get(); }
+                            public String user() { return Values.USER.get(); } // write @SuppressWarnings("kay:thread-value") on Note.user
+                        }""",
+                """
+                        class Values {
+                            static final ThreadLocal<String> TENANT = new ThreadLocal<>(), REGION = new ThreadLocal<>();
+                            static final ThreadLocal<String> USER = new ThreadLocal<>();
+                            static void enter(String tenant) { TENANT.set(tenant); }
+                            static void signIn(String user) { USER.set(user); REGION.set(user); }
+                        }""", """
+                        class Tenants implements io.kay.route.ContextPropagator {
+                            static final Object OF_REGIONS = new Carrier(Values.REGION);
+                            public void handle(String context) { Values.enter(context); lib.ShopContext.set(context); }
+                        }
+                        record Carrier(ThreadLocal<String> value) implements io.kay.route.ContextPropagator {
+                            public void handle(String context) { value.set(context); }
+                        }""");
         assertFindings(compiler, reversed ? files.reversed() : files);
     }
 

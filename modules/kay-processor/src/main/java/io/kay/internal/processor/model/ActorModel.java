@@ -23,7 +23,8 @@ import com.palantir.javapoet.ClassName;
  * @param base the class that the flyweight extends: the type, or the one that is generated around a plain class
  * @param reaches for a plain class, what its methods are expected to use, by the names of their generated handlers
  */
-public record ActorModel(TypeElement type, String label, int partitions, boolean leavesIdOpen, ExecutableElement constructor,
+public record ActorModel(TypeElement type, String label, int partitions, boolean leavesIdOpen,
+        ExecutableElement constructor,
         List<TypeElement> traits, RowLayout rows, Optional<String> inBrowser, Optional<String> fromBrowser,
         Optional<KeyModel> key, List<Handler> handlers, List<AlarmModel> alarms, List<IndexModel> indexed,
         TypeElement base,

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 /** Reads a duration in an annotation, written as in Spring Boot's properties. */
 public final class DurationText {
     /** Ends the error for a text that is no duration. */
-    public static final String EXPECTED = "is not a duration from 1 ms to 1000 years; write a whole number and one of ms, s,"
-            + " m, h and d, such as \"30m\"";
+    public static final String EXPECTED =
+            "is not a duration from 1 ms to 1000 years; write a whole number and one of ms, s,"
+                    + " m, h and d, such as \"30m\"";
 
     private static final Pattern SIMPLE = Pattern.compile("(\\d{1,14})(ms|s|m|h|d)");
     private static final Map<String, ChronoUnit> UNITS = Map.of("ms", ChronoUnit.MILLIS, "s", ChronoUnit.SECONDS, "m",

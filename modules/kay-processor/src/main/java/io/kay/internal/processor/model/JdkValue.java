@@ -23,9 +23,10 @@ public record JdkValue(ClassName type, String kind, String creation, List<Part> 
     private static final int LAST_NANO = 999_999_999;
 
     /** An answer handle, the one such class that is kay's own. */
-    public static final JdkValue ANSWER = new JdkValue(ClassName.get("io.kay", "Answer"), "ANSWER", "$T.ofBits($L)", List.of(
-            new Part("high", Scalar.LONG, "high", Long.MIN_VALUE, Long.MAX_VALUE),
-            new Part("low", Scalar.LONG, "low", Long.MIN_VALUE, Long.MAX_VALUE)));
+    public static final JdkValue ANSWER = new JdkValue(ClassName.get("io.kay", "Answer"), "ANSWER", "$T.ofBits($L)",
+            List.of(
+                    new Part("high", Scalar.LONG, "high", Long.MIN_VALUE, Long.MAX_VALUE),
+                    new Part("low", Scalar.LONG, "low", Long.MIN_VALUE, Long.MAX_VALUE)));
 
     private static final List<JdkValue> ALL = List.of(
             new JdkValue(ClassName.get(Instant.class), "INSTANT", "$T.ofEpochSecond($L)", List.of(

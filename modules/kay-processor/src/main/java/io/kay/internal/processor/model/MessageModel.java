@@ -17,7 +17,8 @@ import io.kay.internal.processor.source.MessageDeclaration;
  * @param browser what pages in browsers have to do with it, if anything
  * @param formerNames the binary names that the record may have had
  */
-public record MessageModel(MessageDeclaration declaration, Shape.Composite shape, Optional<Shape> answer, boolean essential,
+public record MessageModel(MessageDeclaration declaration, Shape.Composite shape, Optional<Shape> answer,
+        boolean essential,
         boolean runsUserCode, boolean isPublic, Optional<BrowserModel> browser,
         Optional<RequestModel> request, List<String> formerNames) {
 

@@ -12,9 +12,10 @@ public final class ValueSize {
     /** One generated method lists all fields of a row, and the JVM limits its length. */
     private static final int MAX_IN_ROW = 500;
 
-    public static final String TOO_LARGE = "is too large for one value, as each class in it counts once for every path that"
-            + " leads there; refer to other entities by their keys, make the fields that point back transient, or use"
-            + " a record with the values that you need";
+    public static final String TOO_LARGE =
+            "is too large for one value, as each class in it counts once for every path that"
+                    + " leads there; refer to other entities by their keys, make the fields that point back transient, or use"
+                    + " a record with the values that you need";
 
     private int parts;
     private int inRow;

@@ -18,7 +18,8 @@ import io.kay.internal.processor.source.Mirrors;
 public record ParameterMarks(Mirrors mirrors, TypeElement actor) {
 
     /** The simple names of those that the record of a call takes over. */
-    public static final List<String> NAMES = List.of("Backfill", "Caller", "Formerly", "Hidden", "MaxLength", "RequestId");
+    public static final List<String> NAMES =
+            List.of("Backfill", "Caller", "Formerly", "Hidden", "MaxLength", "RequestId");
 
     /** The source of all annotations that count for a parameter. */
     public String source(Element parameter) {

@@ -53,7 +53,8 @@ public final class ReachScanner {
     private final Set<String> written = new HashSet<>();
     private boolean complete = true;
 
-    public ReachScanner(Trees trees, Mirrors mirrors, TypeElement actor, List<Property> properties, List<PlainField> fields) {
+    public ReachScanner(Trees trees, Mirrors mirrors, TypeElement actor, List<Property> properties,
+            List<PlainField> fields) {
         this.fields = fields;
         this.trees = trees;
         this.properties = properties;

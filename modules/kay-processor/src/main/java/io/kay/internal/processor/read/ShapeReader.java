@@ -113,7 +113,8 @@ public final class ShapeReader {
         }
     }
 
-    public ShapeReader(Mirrors mirrors, Diagnostics diagnostics, PackageElement from, TypeQualifier qualifier, Usage usage) {
+    public ShapeReader(Mirrors mirrors, Diagnostics diagnostics, PackageElement from, TypeQualifier qualifier,
+            Usage usage) {
         this.mirrors = mirrors;
         this.diagnostics = diagnostics;
         this.checks = new CommonChecks(mirrors, diagnostics);

@@ -33,7 +33,7 @@ public final class CompiledFiles {
         this.elements = environment.getElementUtils();
     }
 
-    /** @param path such as {@code com/example/Cart.class} */
+    /** Reads the first file with a path such as {@code com/example/Cart.class}. */
     public Optional<byte[]> read(String path) {
         if (places == null) {
             places = Stream.of(Stream.of(new Place(StandardLocation.CLASS_PATH, "")), modules(),

@@ -56,7 +56,8 @@ public final class Diagnostics {
     }
 
     /** Reports at a value inside an annotation, or as close to it as the compiler knows. */
-    public void error(Element where, @Nullable AnnotationMirror annotation, @Nullable AnnotationValue value, String text) {
+    public void error(Element where, @Nullable AnnotationMirror annotation, @Nullable AnnotationValue value,
+            String text) {
         count++;
         if (reported.add(new Reported(where, text))) {
             Element shown = written.apply(where);

@@ -73,8 +73,10 @@ public final class Names {
     public static final ClassName MESSAGE_CODEC = ClassName.get("io.kay.internal.message", "MessageCodec");
     public static final ClassName QUESTION_CODEC = ClassName.get("io.kay.internal.message", "QuestionCodec");
 
-    public static final ClassName ACTOR_TRAIT_DEFINITION = ClassName.get("io.kay.internal.dispatch", "ActorTraitDefinition");
-    public static final ClassName ACTOR_TYPE_DEFINITION = ClassName.get("io.kay.internal.dispatch", "ActorTypeDefinition");
+    public static final ClassName ACTOR_TRAIT_DEFINITION =
+            ClassName.get("io.kay.internal.dispatch", "ActorTraitDefinition");
+    public static final ClassName ACTOR_TYPE_DEFINITION =
+            ClassName.get("io.kay.internal.dispatch", "ActorTypeDefinition");
     public static final ClassName DEPENDENCIES = ClassName.get("io.kay.dispatch", "Dependencies");
     /** The same as {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
     private static final int GENERATED_VERSION = 10;

@@ -31,7 +31,8 @@ final class CompositeCode {
         if (composite.origin() instanceof Shape.Origin.Converted converted) {
             return CodeBlock.of("$T.fromStored($L)", converted.converter(), arguments.getFirst());
         } else if (composite.origin() instanceof Shape.Origin.Filled) {
-            return CodeBlock.of("$T.<$T>create($T.class,$W$L)", VALUE_CLASS, composite.type(), Names.raw(composite.type()),
+            return CodeBlock.of("$T.<$T>create($T.class,$W$L)", VALUE_CLASS, composite.type(),
+                    Names.raw(composite.type()),
                     IntStream.range(0, arguments.size())
                             .mapToObj(
                                     i -> CodeBlock.of("$S, $L", composite.components().get(i).name(), arguments.get(i)))

@@ -16,7 +16,8 @@ import io.kay.internal.processor.source.Places;
  * Refuses a handler whose last use of a parameter is to change it. Such a change can only be meant for the caller, but
  * the handler has a copy.
  */
-public record ChangedParameterCheck(SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
+public record ChangedParameterCheck(SourceIndex source, ActorParts parts, Findings findings)
+        implements Check<TreePath> {
 
     @Override
     public void check(TreePath topLevel) {

@@ -47,7 +47,8 @@ import io.kay.internal.processor.source.Mirrors;
  * Refuses a collection that goes into state although its class matters. kay stores only the elements: the next call
  * sees a map that is sorted by its keys, or a list or set in the order of insertion.
  */
-public record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
+public record CollectionClassCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings)
+        implements Check<TreePath> {
 
     /** The methods whose results do not show the order of their collection. */
     private static final Pattern UNORDERED = Pattern.compile(

@@ -36,7 +36,8 @@ import io.kay.internal.processor.source.Names;
  * Refuses code that makes random numbers repeat. A generator is a value in kay: each instance stores its own, and a
  * call carries a copy, which gives the same numbers as the original.
  */
-public record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
+public record CopiedRandomCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings)
+        implements Check<TreePath> {
 
     static final String OWN_GENERATOR = "give each instance its own: write `private SeededRandom random;` and"
             + " `@Spawn public void born(SeededRandom random) { this.random = random; }`, and pass `random.split()`";

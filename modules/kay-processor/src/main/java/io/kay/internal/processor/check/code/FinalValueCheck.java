@@ -31,7 +31,8 @@ import io.kay.internal.processor.source.Mirrors;
  * Refuses a final field of an actor type whose value was meant for one instance: a mutable object, or a value that is
  * drawn anew for each object. The constructor runs once for many instances, and nothing stores a final field.
  */
-public record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
+public record FinalValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings)
+        implements Check<TreePath> {
 
     /** The methods that give a collection which cannot change. */
     private static final Pattern FIXED = Pattern.compile(".*(Immutable\\w*\\.[\\w.]+|Stream\\.toList"

@@ -46,7 +46,8 @@ import io.kay.internal.processor.source.Places;
  * Finds a test for null of what can be null in an object, but never is in kay. It is refused for a field that begins
  * empty instead. For a parameter or a component it is only idle, as a call that brings null there fails.
  */
-public record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) implements Check<TreePath> {
+public record NullTestCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull,
+        Findings findings) implements Check<TreePath> {
 
     /** The methods that test their first argument. */
     private static final Pattern TESTS = Pattern.compile("java\\.util\\.Objects\\.(isNull|nonNull|requireNonNull\\w*)"

@@ -40,7 +40,8 @@ import io.kay.internal.processor.source.Mirrors;
  * that may find nothing gets only advice, as the program may know better. This is no analysis of the flow: a value that
  * its method may have checked counts as present.
  */
-public record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull, Findings findings) implements Check<TreePath> {
+public record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, NeverNull neverNull,
+        Findings findings) implements Check<TreePath> {
 
     /** The methods that return null if their collection lacks something. */
     private static final Pattern LOOK_UPS = Pattern.compile("java\\.util\\.[\\w.]*(Map\\.(get|remove|put|putIfAbsent)"
@@ -106,7 +107,9 @@ public record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts par
 
     /** Says why an expression can be null; empty if that is not plain. */
     private Optional<Cause> cause(TreePath value, Set<Element> seen) {
-        return source.branches(value).flatMap(branch -> causeOfBranch(branch, seen).stream()).min(Comparator.comparing(Cause::isSearch));
+        return source.branches(value)
+                .flatMap(branch -> causeOfBranch(branch, seen).stream())
+                .min(Comparator.comparing(Cause::isSearch));
     }
 
     private Optional<Cause> causeOfBranch(TreePath value, Set<Element> seen) {
@@ -130,8 +133,9 @@ public record NullValueCheck(Mirrors mirrors, SourceIndex source, ActorParts par
         } else if (named.getKind() == ElementKind.LOCAL_VARIABLE) {
             List<TreePath> values = source.values(named);
             return !values.isEmpty() && source.uses(named).size() == 1
-                    && values.stream().skip(1).allMatch(NullValueCheck::mayBeSkipped) ? cause(values.getFirst(), seen)
-                            .map(first -> new Cause(first.text, first.isSearch || values.size() > 1))
+                    && values.stream().skip(1).allMatch(NullValueCheck::mayBeSkipped)
+                            ? cause(values.getFirst(), seen)
+                                    .map(first -> new Cause(first.text, first.isSearch || values.size() > 1))
                             : Optional.empty();
         } else if (mayBeChecked(named, value) || mayFollowFromState(value)) {
             return Optional.empty();

@@ -31,7 +31,8 @@ import io.kay.internal.processor.source.Names;
  * Finds code that uses the reference from {@code of} or {@code existing} as JPA's users do a loaded entity. A reference
  * is only an address: making it reads nothing, and each answer is a copy. What would go unnoticed is refused.
  */
-public record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings) implements Check<TreePath> {
+public record ReferenceCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, Findings findings)
+        implements Check<TreePath> {
 
     private static final Pattern MAKES_REFERENCE = Pattern.compile("io\\.kay\\.(Actors|World)\\.(of|existing)");
     private static final Pattern MAPS_REQUESTS =

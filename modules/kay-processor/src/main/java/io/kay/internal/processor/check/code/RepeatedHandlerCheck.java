@@ -29,7 +29,8 @@ import io.kay.internal.processor.source.Mirrors;
  *
  * @param warnsOfValues false if the build has switched off the advice on clocks
  */
-public record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts parts, AsynchronousCalls asynchronous,
+public record RepeatedHandlerCheck(Mirrors mirrors, SourceIndex source, ActorParts parts,
+        AsynchronousCalls asynchronous,
         Findings findings, boolean warnsOfValues) implements Check<TreePath> {
 
     private static final Pattern CLOCK = Pattern.compile("java\\.time\\.InstantSource");

@@ -160,16 +160,18 @@ public record BeanAnnotationCheck(Mirrors mirrors, Findings findings) implements
     }
 
     private void checkAnnotations(Element annotated, Members members) {
-        Annotations.on(annotated).forEach(annotation -> kind(annotation)
-                .filter(kind -> !holdsAnyway(annotation, kind, annotated, members.type()))
-                .filter(kind -> kind.harm == Harm.UNGUARDED || !isWaivedByOverride(annotated, members))
-                .ifPresent(kind -> report(annotated, members.type(), display(annotation), kind)));
+        Annotations.on(annotated)
+                .forEach(annotation -> kind(annotation)
+                        .filter(kind -> !holdsAnyway(annotation, kind, annotated, members.type()))
+                        .filter(kind -> kind.harm == Harm.UNGUARDED || !isWaivedByOverride(annotated, members))
+                        .ifPresent(kind -> report(annotated, members.type(), display(annotation), kind)));
     }
 
     /** A message may be the body of a request too, so Spring may read its other annotations. */
     private void checkGuards(Element ofMessage, TypeElement actor) {
-        Annotations.on(ofMessage).forEach(annotation -> kind(annotation).filter(kind -> kind.harm == Harm.UNGUARDED)
-                .ifPresent(kind -> report(ofMessage, actor, display(annotation), kind)));
+        Annotations.on(ofMessage)
+                .forEach(annotation -> kind(annotation).filter(kind -> kind.harm == Harm.UNGUARDED)
+                        .ifPresent(kind -> report(ofMessage, actor, display(annotation), kind)));
     }
 
     /** Whether kay does by itself what an annotation asks for, or Spring would not do it either. */

@@ -45,7 +45,8 @@ public record EntityAnnotationCheck(Mirrors mirrors, Sources sources, Findings f
 
     private void checkValues(TypeMirror type, TypeElement actor, Element user) {
         for (TypeElement value : new StateValues(mirrors, user).in(type)) {
-            new Places(mirrors).declarations(value).forEach(each -> checkMapping(new MappedMember(mirrors, actor, value, each), user));
+            new Places(mirrors).declarations(value)
+                    .forEach(each -> checkMapping(new MappedMember(mirrors, actor, value, each), user));
         }
     }
 

@@ -40,7 +40,8 @@ record FieldReads(Mirrors mirrors, Trees trees, Sources sources, Members members
         return !field.getKind().isField() || !sources.contains(Members.declaring(field))
                 || field.getAnnotationMirrors()
                         .stream()
-                        .anyMatch(mark -> !IDLE.contains(mark.getAnnotationType().asElement().getSimpleName().toString()))
+                        .anyMatch(
+                                mark -> !IDLE.contains(mark.getAnnotationType().asElement().getSimpleName().toString()))
                 || members.all().stream().anyMatch(method -> isReadBy(method, field))
                 || sources.topLevel(mirrors)
                         .stream()

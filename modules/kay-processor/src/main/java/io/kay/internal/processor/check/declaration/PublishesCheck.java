@@ -26,7 +26,8 @@ import io.kay.internal.processor.source.TypeQualifier;
 import io.kay.internal.processor.source.UnresolvedTypes;
 
 /** Reports {@code @Publishes} where it has no meaning, and events that cannot be stored. No code is generated for them. */
-public record PublishesCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources) implements Check<List<TypeElement>> {
+public record PublishesCheck(Mirrors mirrors, Diagnostics diagnostics, Sources sources)
+        implements Check<List<TypeElement>> {
 
     /** Looks at the classes of a round. */
     @Override

@@ -31,7 +31,8 @@ public record SharedFieldCheck(Mirrors mirrors, Sources sources, Findings findin
                 if (hasSource && mirrors.trees() != null) {
                     findings.files().judged(declaring);
                 } else if (hasSource || !findings.files().wasJudged(declaring)) {
-                    findings.refuse(field, actor, MutableTypes.sharedObject(field, field.asType(), mirrors.isPlain(actor), mirrors));
+                    findings.refuse(field, actor,
+                            MutableTypes.sharedObject(field, field.asType(), mirrors.isPlain(actor), mirrors));
                 }
             }
         }

@@ -34,7 +34,8 @@ import io.kay.internal.processor.source.Sources;
  * Refuses state that can be read before it has a value. Java would leave such a field null, but a row has no room for
  * that. Its zeros read as a real value: an empty token, the first constant of an enum, or the address of key 0.
  */
-public record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findings findings) implements Check<TypeElement> {
+public record UnsetStateCheck(Mirrors mirrors, Sources sources, ActorParts parts, Findings findings)
+        implements Check<TypeElement> {
 
     public static final String NAME = "unset-state";
 

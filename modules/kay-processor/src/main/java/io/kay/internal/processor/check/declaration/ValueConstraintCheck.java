@@ -146,7 +146,8 @@ public final class ValueConstraintCheck implements Check<List<TypeElement>> {
                     .filter(each -> !Constraints.isValid(each) && !constraints.isOfJavax(each))
                     .findFirst()
                     .map(each -> ConstraintCheck.text(declaration, each,
-                            "nothing validates what " + Places.path(holder) + " holds; " + wayOut(holder, whole, value)));
+                            "nothing validates what " + Places.path(holder) + " holds; "
+                                    + wayOut(holder, whole, value)));
         }
 
         private String wayOut(Element holder, TypeMirror whole, TypeMirror value) {

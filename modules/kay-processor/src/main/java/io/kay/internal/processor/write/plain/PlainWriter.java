@@ -288,7 +288,8 @@ public final class PlainWriter {
                 .replace("#forgetChanges", missing.beforeCall(method) + validation.beforeCall(method))
                 .replace("#checkResult", validation.afterReturn(method))
                 .replace("#noteChanges", validation.beforeStores())
-                .replace("#checkState", online.isPresent() ? "" : validation.afterStores(method) + missing.afterStores(method))
+                .replace("#checkState",
+                        online.isPresent() ? "" : validation.afterStores(method) + missing.afterStores(method))
                 .replace("#parameters", signature.parameters)
                 .replace("#prologue", calls.isBirth(method) ? "\n    born$(initial$);"
                         : online.map(OnlineMigrationCode::prologue).orElse(""))

@@ -17,7 +17,7 @@ import java.lang.annotation.Target;
 public @interface GeneratedVersion {
 
     /** The version that this engine's processor writes. */
-    int CURRENT = 10;
+    int CURRENT = 11;
 
     /** The version of the code. */
     int value();

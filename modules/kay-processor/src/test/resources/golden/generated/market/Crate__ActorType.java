@@ -36,7 +36,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(10)
+@GeneratedVersion(11)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Crate", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType(layout=COLUMNS) Crate",

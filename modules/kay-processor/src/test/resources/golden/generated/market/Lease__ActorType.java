@@ -37,7 +37,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(10)
+@GeneratedVersion(11)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Lease", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorType Lease",

@@ -14,7 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
 @Generated("io.kay.processor.KayProcessor")
 @NullUnmarked
 @SuppressWarnings({"all", "deprecation", "doclint", "removal"})
-@GeneratedVersion(10)
+@GeneratedVersion(11)
 @CompiledAgainst({
         @CompiledAgainst.Type(name = "market.Watcher", role = CompiledAgainst.Role.ACTOR, declarations = {
             "@ActorTrait Watcher",

@@ -79,7 +79,7 @@ public final class Names {
             ClassName.get("io.kay.internal.dispatch", "ActorTypeDefinition");
     public static final ClassName DEPENDENCIES = ClassName.get("io.kay.dispatch", "Dependencies");
     /** The same as {@code GeneratedVersion.CURRENT} of the engine, which the processor does not depend on. */
-    private static final int GENERATED_VERSION = 10;
+    private static final int GENERATED_VERSION = 11;
     /** On each definition, so that an engine can refuse code that it cannot run. */
     public static final AnnotationSpec VERSION =
             AnnotationSpec.builder(ClassName.get("io.kay.internal.dispatch", "GeneratedVersion"))

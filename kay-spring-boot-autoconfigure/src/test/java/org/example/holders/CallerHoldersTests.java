@@ -56,7 +56,7 @@ class CallerHoldersTests {
 
         public String read(String what) { return library.apply(what); }
 
-        @SuppressWarnings("kay") // it is right without the values
+        @SuppressWarnings("kay:thread-value") // it is right without the values
         public String readIfThere(String what) { return library.apply(what); }
     }
 

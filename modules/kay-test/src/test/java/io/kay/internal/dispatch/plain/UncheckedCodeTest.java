@@ -19,7 +19,8 @@ import io.kay.fixtures.Slow;
 
 /** An actor type whose code the compiler could not check runs only where its state does not matter. */
 @Slow
-@Promise(page = "docs/troubleshooting.md#at-compile-time", value = "Code from such a compiler does not start on stored state")
+@Promise(page = "docs/troubleshooting.md#at-compile-time",
+        value = "Code from such a compiler does not start on stored state")
 class UncheckedCodeTest {
 
     private static Class<?> counter = Object.class;

@@ -149,8 +149,7 @@
  * </table>
  *
  * <p>A call through an interface counts as one of each implementation in your module, and of each that a library makes
- * for the handler. A plain {@code @Transactional} counts only if no other transaction manager of Spring is on the class
- * path.
+ * for the handler.
  */
 @NullMarked
 package io.kay.transaction;

@@ -50,11 +50,6 @@ public final class RepeatedEffectCheck {
             Pattern.compile("io\\.kay\\.transaction\\.Transactions(\\.Request)?\\.(run|get|read)");
     private static final ClassName PROPAGATOR = ClassName.get("io.kay.route", "ContextPropagator");
     private static final Set<String> MANAGER = Set.of("value", "transactionManager");
-    private static final List<String> OTHER_MANAGERS =
-            Stream.of("jdbc.support.JdbcTransactionManager", "r2dbc.connection.R2dbcTransactionManager",
-                    "data.mongodb.MongoTransactionManager", "data.neo4j.core.transaction.Neo4jTransactionManager")
-                    .map("org.springframework."::concat)
-                    .toList();
 
     /**
      * Code that may begin a transaction.
@@ -79,8 +74,6 @@ public final class RepeatedEffectCheck {
     /** Stands for all propagators: it invokes what they run before a handler, and sets the fields that they are given. */
     private final Deeds propagators = new Deeds();
     private final Set<Tree> reported = new HashSet<>();
-    /** Whether a {@code @Transactional} that names no manager is kay's. The search for missing classes takes long. */
-    private @Nullable Boolean isOnlyManager;
 
     public RepeatedEffectCheck(Mirrors mirrors, ActorParts parts, LibraryCode libraries) {
         this.mirrors = mirrors;
@@ -193,7 +186,7 @@ public final class RepeatedEffectCheck {
         return actor.getSimpleName() + "." + handler.getSimpleName();
     }
 
-    /** The annotation of a method replaces that of its class. */
+    /** The annotation of a method replaces that of its class. One that names no manager may be kay's beside any other. */
     private boolean isTransactional(ExecutableElement method) {
         return Stream.<Element>of(method, Members.declaring(method))
                 .filter(_ -> !method.getModifiers().contains(Modifier.PRIVATE))
@@ -206,14 +199,7 @@ public final class RepeatedEffectCheck {
                         .filter(member -> MANAGER.contains(member.getKey().getSimpleName().toString()))
                         .findFirst()
                         .map(manager -> "kay".equals(manager.getValue().getValue()))
-                        .orElseGet(this::isOnlyManager));
-    }
-
-    private boolean isOnlyManager() {
-        if (isOnlyManager == null) {
-            isOnlyManager = OTHER_MANAGERS.stream().allMatch(name -> mirrors.elements().getTypeElement(name) == null);
-        }
-        return isOnlyManager;
+                        .orElse(true));
     }
 
     private void check(Root root, Findings findings) {

@@ -156,7 +156,7 @@ public final class ValueConstraintCheck implements Check<List<TypeElement>> {
                         + " handler";
             }
             String shown = mirrors.display(value);
-            String marked = whole.equals(value) || whole.getKind() == TypeKind.ARRAY
+            String marked = mirrors.types().isSameType(whole, value) || whole.getKind() == TypeKind.ARRAY
                     ? "@Valid " + mirrors.display(whole)
                     : mirrors.display(whole).replace(shown, Names.annotated(shown, "@Valid"));
             return "declare it as `" + marked + " " + holder.getSimpleName() + "`";

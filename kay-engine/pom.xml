@@ -283,7 +283,7 @@
                 </property>
             </activation>
             <properties>
-                <!-- The JIT's second tier reorders reads and writes. Tests of concurrency need it, so they are in no turn. -->
+                <!-- The JIT's second tier reorders reads and writes, which tests of concurrency need. It also speeds up long runs. -->
                 <argLine/>
             </properties>
         </profile>

@@ -44,13 +44,13 @@ public final class UndoFaults {
 
     /** Keeps the effects of a handler that has returned: only its answer throws a {@link NullPointerException}. */
     public static boolean keepEffectsIfReturned(FailedCalls failures, Throwable thrown, long instance, Block block,
-            int offset, boolean essential) throws ReflectiveOperationException {
+            int offset, int letter, boolean essential) throws ReflectiveOperationException {
         if (thrown instanceof NullPointerException) {
             var turn = FailedCalls.class.getDeclaredField("turn");
             turn.setAccessible(true);
             ((TurnState) turn.get(failures)).run().savepoint();
         }
-        return failures.message(thrown, instance, block, offset, essential);
+        return failures.message(thrown, instance, block, offset, letter, essential);
     }
 
     public static void runAtOnce(UndoableCall call, Runnable action) {

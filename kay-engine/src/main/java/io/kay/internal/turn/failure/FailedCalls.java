@@ -111,10 +111,11 @@ public final class FailedCalls {
     /**
      * Ends the call for the message, question or birth at an offset, and tells its asker.
      *
+     * @param letter where that begins which may be parked: at the offset, or at the birth that depends on this call
      * @param essential whether it was read from the inbox for essential messages
      * @return whether the message that was sent with a birth has ended too
      */
-    public boolean message(Throwable cause, long instance, Block block, int offset, boolean essential) {
+    public boolean message(Throwable cause, long instance, Block block, int offset, int letter, boolean essential) {
         byte kind = Envelope.kind(block, offset);
         boolean pair = BirthPair.isAt(block, offset);
         int question = kind == Envelope.QUESTION || Envelope.isAwaitedSpawn(kind) ? offset
@@ -126,8 +127,8 @@ public final class FailedCalls {
                 EncodedMessage.at(messages.of(Envelope.tag(block, offset)), block, offset), subject,
                 Envelope.isFromGuest(block, offset) ? Route.BROWSER : Route.DIRECT);
 
-        lastEnding = call.ending;
-        KayException reason = carryOut(call, () -> Parking.letter(block, offset));
+        KayException reason = carryOut(call, () -> Parking.letter(block, letter));
+        lastEnding = call.ending == Ending.PARKED && reason != null ? Ending.PANICKED : call.ending;
         boolean paused = reason instanceof PanickedException && !(reason instanceof HandlerFailedException);
         if (call.isBirth() && !paused) {
             abortBirth(instance);

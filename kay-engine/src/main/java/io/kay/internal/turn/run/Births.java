@@ -109,7 +109,8 @@ final class Births {
         if (keys != null) {
             firstUse.born(block, offset);
             count(block, offset);
-            if (Envelope.attempts(block, offset) == 0) { // else its follower counts as the retry
+            // The follower of a retried birth counts as the retry, and that of a first use may take the birth back.
+            if (Envelope.attempts(block, offset) == 0 && !firstUse.awaitsCall()) {
                 turn.overtakeRetries(row);
             }
         }

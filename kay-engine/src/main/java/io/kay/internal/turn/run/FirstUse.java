@@ -192,9 +192,17 @@ public final class FirstUse {
         return new UndoneBirth(id, RowImage.exact(layout, layout.copy(chunk, store.offset(row)), contents), close());
     }
 
-    /** The call has thrown. A message that waits for a retry needs its recipient. */
+    /** The offset of the birth that depends on the running call, or else the given one of that call. */
+    int withBirth(int call) {
+        return open ? offset : call;
+    }
+
+    /**
+     * The call has thrown. If it is parked, so is its birth: an instance that stayed would show fields that only the call
+     * assigns. A panic needs its instance.
+     */
     public void failed(Ending ending) {
-        if (!open || ending == Ending.PARKED || ending == Ending.HELD || ending == Ending.PANICKED) {
+        if (!open || ending == Ending.HELD || ending == Ending.PANICKED) {
             confirm();
             return;
         }

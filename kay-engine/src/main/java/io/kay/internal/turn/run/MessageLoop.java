@@ -786,7 +786,7 @@ final class MessageLoop {
             suspend(block);
             return;
         }
-        if (failures.message(thrown, instance, block, offset, from.essential)) {
+        if (failures.message(thrown, instance, block, offset, firstUse.withBirth(offset), from.essential)) {
             counters.birthsInVain(1); // the failure has counted, and stands for the follower too
             reached(block, block.readOffset(), offset + BirthPair.span(block, offset), 1);
         }

@@ -245,7 +245,7 @@ class FirstUseTest {
             assertThatThrownBy(() -> tabs.of(1).charge(-1)).isInstanceOf(RefusedException.class);
             tabs.of(4).total();
             tabs.of(2).charge(1);
-            tabs.send(3, tab -> tab.charge(-1)); // it is parked, and its retry needs the instance
+            tabs.send(3, tab -> tab.charge(-1)); // it is parked with its birth
             tabs.of(3).charge(1);
 
             assertThat(system.actors(Diary.class).of(diary.get()).read()).containsExactly("Open", "Register", "Open",

@@ -3,6 +3,7 @@ package io.kay.internal.dispatch.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -26,6 +27,8 @@ import io.kay.transaction.Unique;
         value = "It is enough that each method that can create an instance assigns the field")
 class CreatingCallsTest {
 
+    private static volatile boolean broken;
+
     @ActorType
     public static class User {
 
@@ -38,6 +41,7 @@ class CreatingCallsTest {
         }
 
         private void keep(String chosen) {
+            failIfBroken();
             password = chosen;
             changes++;
         }
@@ -75,6 +79,7 @@ class CreatingCallsTest {
         private boolean seated;
 
         public void sit(int chosen) {
+            failIfBroken();
             seat = chosen;
             seated = true;
         }
@@ -96,6 +101,12 @@ class CreatingCallsTest {
 
         public boolean admits(int user) {
             return world.of(User.class, user).accepts("");
+        }
+    }
+
+    private static void failIfBroken() {
+        if (broken) {
+            throw new IllegalStateException("A bug");
         }
     }
 
@@ -122,6 +133,48 @@ class CreatingCallsTest {
             assertThatThrownBy(read::run).isInstanceOf(RefusedException.class).hasMessageContaining("has no value");
         }
         assertThat(users.count()).isZero();
+    }
+
+    @Test
+    void aFirstCallThatIsParkedLeavesNoInstanceUntilItsRetrySucceeds() {
+        kit.allowFailures();
+        broken = true;
+        try {
+            users.send(1, user -> user.register("first"));
+            users.send(1, user -> user.register("second"));
+            guests.send(1, guest -> guest.sit(0));
+            kit.advance(Duration.ofSeconds(2)); // their first retries fail too
+
+            assertThat(kit.parked()).hasSize(3);
+            assertThat(users.count() + guests.count()).isZero();
+            assertThatThrownBy(() -> users.of(1).accepts("")).hasMessageContaining("has no value");
+            assertThat(users.of(1).changes()).isZero();
+        } finally {
+            broken = false;
+        }
+        kit.advance(Duration.ofMinutes(5));
+
+        assertThat(kit.parked()).isEmpty();
+        assertThat(users.of(1).accepts("second")).isTrue();
+        assertThat(users.of(1).changes()).isEqualTo(2);
+        assertThatThrownBy(() -> guests.of(2).sit(0)).isInstanceOf(RefusedException.class);
+    }
+
+    @Test
+    void theRetryOfAFirstCallDoesNotOverwriteALaterOne() {
+        kit.allowFailures();
+        broken = true;
+        try {
+            users.send(1, user -> user.register("old"));
+            assertThat(kit.parked()).hasSize(1);
+        } finally {
+            broken = false;
+        }
+        users.of(1).register("new");
+        kit.advance(Duration.ofMinutes(5));
+
+        assertThat(users.of(1).accepts("new")).isTrue();
+        assertThat(kit.parked()).hasSize(1);
     }
 
     @Test

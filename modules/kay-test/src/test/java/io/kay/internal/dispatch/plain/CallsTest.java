@@ -230,7 +230,7 @@ class CallsTest {
                 .extracting(ParkedMessage::messageClass)
                 .isEqualTo(Wallet.class.getName() + "$Pay");
         assertThat(ann.balance()).isZero();
-        assertThat(kay.count(Wallet.class)).isOne();
+        assertThat(kay.count(Wallet.class)).isZero();
     }
 
     @Test

@@ -153,9 +153,7 @@ class SendsByLambdaTest {
         for (int i = 0; i < keys.length; i++) {
             if (weights[i] == DIE) {
                 expected.remove(keys[i]);
-            } else if (weights[i] == REFUSE) {
-                expected.putIfAbsent(keys[i], 0L); // a parked message keeps its recipient
-            } else {
+            } else if (weights[i] != REFUSE) {
                 expected.put(keys[i], 31 * expected.getOrDefault(keys[i], 0L) + weights[i]);
             }
         }

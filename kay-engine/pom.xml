@@ -156,7 +156,7 @@
                         <configuration>
                             <sources>
                                 <source>../modules/kay-test/src/main/java</source>
-                                <source>src/link-fixtures/java</source>
+                                <source>../tools/kay-fixtures/src/links/java</source>
                             </sources>
                         </configuration>
                     </execution>

@@ -91,7 +91,7 @@
                         </goals>
                         <configuration>
                             <sources>
-                                <source>../../kay-engine/src/link-fixtures/java</source>
+                                <source>../../tools/kay-fixtures/src/links/java</source>
                             </sources>
                         </configuration>
                     </execution>

@@ -72,8 +72,6 @@ class MarketPodsTests {
     private final Map<Market.Member.Profile, Boolean> signUps = new ConcurrentHashMap<>();
     private volatile boolean second;
     private volatile boolean finishing;
-    /** The clients leave the processors to a pod that starts. */
-    private volatile boolean slow;
 
     private Pod start(String name) throws IOException {
         List<String> arguments = new ArrayList<>(Pods.clusterArguments(name, postgres.getJdbcUrl(), DOMAINS));
@@ -126,9 +124,7 @@ class MarketPodsTests {
     }
 
     private void addPod() throws IOException {
-        slow = true;
         pods.add(1);
-        slow = false;
         settle("new pod");
     }
 
@@ -142,7 +138,7 @@ class MarketPodsTests {
                 while (!finishing) {
                     visit.accept(ThreadLocalRandom.current());
                     count(what).incrementAndGet();
-                    Thread.sleep(slow ? 1000 : 10);
+                    Thread.sleep(10);
                 }
                 return true;
             }));

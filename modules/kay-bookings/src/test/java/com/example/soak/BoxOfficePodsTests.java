@@ -157,9 +157,7 @@ class BoxOfficePodsTests {
     private void kill(Step step) throws IOException {
         pods.kill(catchAt(step));
         settle("kill at " + step);
-        clients.slow(true);
         pods.add(1);
-        clients.slow(false);
         settle("new pod");
     }
 

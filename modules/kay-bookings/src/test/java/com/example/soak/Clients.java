@@ -29,7 +29,6 @@ final class Clients implements AutoCloseable {
     private final List<Future<?>> running = new ArrayList<>();
     private final AtomicLong repeated = new AtomicLong();
     private volatile boolean finishing;
-    private volatile boolean slow;
 
     Clients(Pods pods) {
         this.pods = pods;
@@ -40,14 +39,9 @@ final class Clients implements AutoCloseable {
         running.add(threads.submit(() -> {
             while (!finishing) {
                 visit.run();
-                LockSupport.parkNanos(pause.toNanos() * (slow ? 10 : 1));
+                LockSupport.parkNanos(pause.toNanos());
             }
         }));
-    }
-
-    /** Longer pauses leave a new pod enough CPU for its start. */
-    void slow(boolean value) {
-        slow = value;
     }
 
     <T> Reply<T> send(Class<T> answer, String path) {

@@ -233,6 +233,7 @@ class ThreePodsTests {
             List<Long> numbers = new CopyOnWriteArrayList<>();
             produced.put(notebook, numbers);
             trade.repeat(Duration.ofMillis(200), number -> {
+                pods.yieldToStart();
                 producer.send(new ProducerRecord<>(Feed.TOPIC, partition, notebook, Long.toString(number)));
                 numbers.add(number);
             });

@@ -70,7 +70,7 @@ final class Trade implements AutoCloseable {
         }
     }
 
-    /** Adds a client. Its pauses leave the processes enough CPU for their starts. */
+    /** Adds a client. */
     void repeat(Duration pause, LongConsumer request) {
         running.add(clients.scheduleWithFixedDelay(() -> {
             try {

@@ -12,7 +12,8 @@ import io.kay.internal.route.Registry;
  *
  * <p>A queue may be as large as the room that it leaves, so other work still finds some. Even a full memory has a small part for
  * it, as archiving through a task is a way to make room. Work travels to the queue as messages, which no limit can turn down
- * any more. So these count at once, with what they will take as state.
+ * any more. So these count at once, with what they will take as state. Queues share their keepers' inboxes, so nobody knows
+ * whose the messages there are. They count as this queue's, unless the partition has sent it next to nothing.
  */
 final class QueueRoom {
 
@@ -24,6 +25,8 @@ final class QueueRoom {
     private static final long MAX_CREDIT = 16 << 10;
     /** Near the limit the credit shrinks, or all partitions together could go far beyond it. */
     private static final int CREDIT_PART = 256;
+    /** The part of a queue's least room that counts as next to nothing. It is small, as each partition may send that much. */
+    private static final int FEW_PART = 64;
 
     private final StoredQueue queue;
     private final ChunkStorage storage;
@@ -31,12 +34,14 @@ final class QueueRoom {
     private final List<Mailbox> keepers;
     /** Owner only. */
     private long credit;
+    /** The most bytes that this partition can still have on their way to the queue. Owner only. */
+    private long sent;
 
     /**
      * The bytes at one moment.
      *
      * @param arriving what the messages in the keepers' inboxes will take as state
-     * @param waiting all of the queue, with those
+     * @param waiting all of the queue, with those that count as its own
      * @param room what new work can take once they have
      * @param least what the queue gets without any room
      */
@@ -65,6 +70,7 @@ final class QueueRoom {
     /** Takes bytes from the credit, and returns whether it covers them. */
     boolean spend(long bytes) {
         credit -= bytes;
+        sent += bytes;
         return credit >= 0;
     }
 
@@ -72,8 +78,14 @@ final class QueueRoom {
         credit = Math.min(MAX_CREDIT, slack / CREDIT_PART);
     }
 
-    /** Any thread. */
+    /** Owner only. */
     Level measure() {
+        Level level = measure(sent);
+        sent = Math.min(sent, level.arriving / GROWTH);
+        return level;
+    }
+
+    private Level measure(long own) {
         long inInboxes = 0;
         long stored = 0;
         for (Mailbox keeper : keepers) {
@@ -81,12 +93,13 @@ final class QueueRoom {
             stored += keeper.counters().storeBytes();
         }
         long arriving = asState(inInboxes);
-        return new Level(arriving, queue.bytes(domain, stored) + arriving, storage.room() - arriving,
-                storage.machineLimit() / LEAST_PART);
+        long least = storage.machineLimit() / LEAST_PART;
+        long counted = asState(own) <= least / FEW_PART ? Math.min(asState(own), arriving) : arriving;
+        return new Level(arriving, queue.bytes(domain, stored) + counted, storage.room() - arriving, least);
     }
 
-    /** Any thread. */
+    /** Counts all that arrives as this queue's. Any thread. */
     boolean isFull() {
-        return measure().slack() < 0;
+        return measure(Long.MAX_VALUE / GROWTH).slack() < 0;
     }
 }

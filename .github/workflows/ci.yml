@@ -21,7 +21,7 @@ jobs:
       fail-fast: false
       matrix:
         # A push or a pull request takes the turn of its run's number. A release, a night and a run by hand take all.
-        turn: ${{ fromJSON((github.event_name == 'pull_request' || github.event_name == 'push' && github.ref_type == 'branch') && format('[{0}]', github.run_number) || '[1, 2, 3, 4]') }}
+        turn: ${{ fromJSON((github.event_name == 'pull_request' || github.event_name == 'push' && github.ref_type == 'branch') && format('[{0}]', github.run_number) || '[1, 2, 3, 4, 5, 6, 7, 8]') }}
     steps:
       - run: apt-get update && apt-get install -y ca-certificates curl git unzip
       - uses: actions/checkout@v4

@@ -98,6 +98,7 @@ final class PlainRun {
                     .failurePolicy(FailurePolicy.UNDO)
                     .askTimeout(Duration.ofMinutes(1))
                     .snapshots(SnapshotSettings.in(directory.resolve("data")))
+                    .launcher(it -> it.disposableState()) // else the code of Eclipse's compiler is refused
                     .start()) {
                 run.call(kay, CALLS);
             }

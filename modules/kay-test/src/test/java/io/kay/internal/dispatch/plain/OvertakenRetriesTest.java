@@ -131,6 +131,11 @@ class OvertakenRetriesTest {
 
     private ActorTestKit withOldStreetParked() {
         ActorTestKit kay = test.inOrder().allowFailures();
+        residents(kay).of("ann").goHome();
+        return parkOldStreet(kay);
+    }
+
+    private ActorTestKit parkOldStreet(ActorTestKit kay) {
         residents(kay).send("ann", ann -> ann.move("Old"));
         kay.run();
         atlas.away.clear();
@@ -162,6 +167,25 @@ class OvertakenRetriesTest {
             kay.retryParked(_ -> true);
             assertThat(residents(kay).of("ann").street()).isEqualTo("Old");
             assertThat(kay.deadLetters()).isEmpty();
+        }
+    }
+
+    /** A broadcast misses her, as a parked first call leaves no instance. */
+    static Stream<Named<Consumer<ActorTestKit>>> laterFirstCalls() {
+        return laterChanges().filter(change -> !change.getName().equals("a broadcast"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("laterFirstCalls")
+    void soItDoesForAParkedFirstCall(Consumer<ActorTestKit> change) {
+        try (ActorTestKit kay = parkOldStreet(test.inOrder().allowFailures())) {
+            change.accept(kay);
+            kay.advance(Duration.ofSeconds(2));
+            kay.crash();
+            kay.advance(Duration.ofMinutes(2));
+
+            assertThat(residents(kay).of("ann").street()).isEqualTo("New");
+            assertThat(kay.parked()).singleElement().matches(parked -> !parked.isRetriedAutomatically());
         }
     }
 

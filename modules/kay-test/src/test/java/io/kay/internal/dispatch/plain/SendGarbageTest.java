@@ -19,6 +19,7 @@ import io.kay.annotation.Key;
 import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.Jvm;
+import io.kay.fixtures.Pod;
 import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
 
@@ -93,6 +94,7 @@ class SendGarbageTest {
 
         public static void main(String[] arguments) {
             try (ActorSystem system = new ActorSystemBuilder().workers(1)
+                    .askTimeout(Pod.PATIENCE) // a round waits for the JIT
                     .actorType(Unit.class)
                     .actorType(Cell.class)
                     .actorType(Spark.class)

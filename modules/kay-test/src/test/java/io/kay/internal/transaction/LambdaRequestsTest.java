@@ -219,7 +219,7 @@ class LambdaRequestsTest {
     void answersAndContentKeepTheirStoredTexts() {
         Bill bill = new Bill(5, new BigDecimal("1.50"), List.of("a"),
                 Map.of(DayOfWeek.MONDAY, Optional.of(LocalDateTime.of(2030, 1, 2, 3, 4))));
-        String stored = "{5:cents2:=53:tax5:=1.505:lines5:[2:=a3:due30:{3:=CI21:=2030-01-02T03:04:00Z";
+        String stored = "{5:cents2:=53:tax5:=1.505:lines5:[2:=a3:due34:{7:=MONDAY21:=2030-01-02T03:04:00Z";
         assertThat(KeptValues.ofAnswer(KeptValues.typeOf(Bill.class), bill)).isEqualTo(stored);
         assertThat(KeptValues.read(KeptValues.typeOf(Bill.class), stored)).isEqualTo(bill);
         assertThat(KeptValues.ofContent(Arrays.asList(new ShorterBill(5, Optional.empty()), Set.of(2, 1), null, -0.0,

@@ -4,6 +4,7 @@ import static io.kay.fixtures.Pod.EVENTUALLY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +20,6 @@ import io.kay.jdbc.Logbook.Call;
 
 /** Starts processes of {@link OdometerMain}. Each reaches the database through a relay of its own. */
 abstract class OdometerFixture extends StoreFixture {
-
-    private static final int PROBING_READS = 200;
 
     Logbook logbook;
 
@@ -59,17 +58,23 @@ abstract class OdometerFixture extends StoreFixture {
         relay(process).failAll(Relay.Fault.DROP);
     }
 
-    /** Makes reads in one process, and counts the round trips of all to the database. Call it while nobody writes. */
-    double statementsPerRead(Pod reader) {
+    /** Reads an odometer in one process, and tells whether no process has heard from the database meanwhile. */
+    private boolean needsNoStatement(Pod reader, int odometer) {
         relays.values().forEach(Relay::countAnew);
-        tell(reader, "read/" + PROBING_READS);
-        return relays.values().stream().flatMap(relay -> relay.steps().stream()).filter(Relay.Step::answer).count()
-                / (double) PROBING_READS;
+        tell(reader, "read/" + odometer);
+        return relays.values().stream().flatMap(relay -> relay.steps().stream()).noneMatch(Relay.Step::answer);
     }
 
-    /** Without leases, each read would take a statement, and the test would show nothing about them. */
+    /**
+     * Without leases, each read would take a statement, and the test would show nothing about them. Heartbeats and renewals
+     * take statements too, so a rate would depend on the machine's speed. Call it while nobody writes.
+     */
     void awaitLeases(Pod reader) {
-        EVENTUALLY.alias("reads without statements").until(() -> statementsPerRead(reader) < 0.5);
+        List<Integer> open = new ArrayList<>(IntStream.range(0, OdometerLoad.SINGLES).boxed().toList());
+        EVENTUALLY.alias("reads without statements").until(() -> {
+            open.removeIf(odometer -> needsNoStatement(reader, odometer));
+            return open.size() <= OdometerLoad.SINGLES / 2;
+        });
     }
 
     /** Waits until each kind of call was answered again, and each odometer that is advanced singly has advanced. */

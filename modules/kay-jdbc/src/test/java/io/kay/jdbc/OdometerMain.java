@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
-import io.kay.Actors;
 import io.kay.cluster.ClusterDomain;
 import io.kay.cluster.ClusterSettings;
 import io.kay.cluster.ClusteredSystem;
@@ -139,12 +138,8 @@ final class OdometerMain {
         return started;
     }
 
-    /** One read follows the other, so no two can share a statement. */
-    private void read(int times) {
-        Actors<Odometer> odometers = Objects.requireNonNull(system).actors(Odometer.class);
-        for (int i = 0; i < times; i++) {
-            var _ = odometers.of(i % OdometerLoad.SINGLES).miles();
-        }
+    private void read(int odometer) {
+        var _ = Objects.requireNonNull(system).actors(Odometer.class).of(odometer).miles();
     }
 
     private Pods.Domain[] domains() {

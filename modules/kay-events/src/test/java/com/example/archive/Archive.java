@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -163,8 +164,8 @@ class Archive {
                 return some(ask(0, ORDERS, number -> orders.run(number, Order::leave)));
             }
             case MESSAGES -> {
-                return some(ask(0, ORDERS, number -> CompletableFuture.runAsync(() -> orders.send(number, Order::leave),
-                        Thread::startVirtualThread)));
+                return some(ask(0, ORDERS,
+                        number -> CompletableFuture.runAsync(() -> sendLeave(number), Thread::startVirtualThread)));
             }
             case ALARMS -> orders.send(orders.all(), Order::age);
             case TIMERS -> orders.send(orders.all(), Order::remind);
@@ -177,6 +178,15 @@ class Archive {
             }
         }
         return all;
+    }
+
+    /** Only a handler finds the queue full. How far a sender gets ahead of it would depend on the machine. */
+    private void sendLeave(int number) {
+        orders.send(number, Order::leave);
+        Inspector inspector = context.getBean(Inspector.class);
+        while (inspector.type("Order").orElseThrow().counters().inboxMessages() > 0) {
+            LockSupport.parkNanos(1_000_000);
+        }
     }
 
     private static List<Integer> some(List<Integer> acknowledged) {

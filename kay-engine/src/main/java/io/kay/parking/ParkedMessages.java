@@ -51,7 +51,8 @@ import java.util.function.Predicate;
  * letters.
  *
  * <p>If the birth of {@code send(birth, message)} throws, both are parked together. If only the message throws, it is
- * parked without the birth, so its retry needs the instance to be alive. An {@code Answer} inside a parked message
+ * parked without the birth, so its retry needs the instance to be alive. In a class without a {@code @Spawn} method, a
+ * first call is parked with its birth, and leaves no instance. An {@code Answer} inside a parked message
  * fails at once, with {@code mayTakeEffect()} true. During a panic of the whole system, a message that has just failed
  * is listed only after the resume.
  *

@@ -111,7 +111,7 @@ public final class FailedCalls {
     /**
      * Ends the call for the message, question or birth at an offset, and tells its asker.
      *
-     * @param letter where that begins which may be parked: at the offset, or at the birth that depends on this call
+     * @param letter the offset from which to park. For a first call it is that of its birth, and otherwise the call's own
      * @param essential whether it was read from the inbox for essential messages
      * @return whether the message that was sent with a birth has ended too
      */

@@ -106,6 +106,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>io.projectreactor</groupId>
+                    <artifactId>reactor-test</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.assertj</groupId>
                     <artifactId>assertj-core</artifactId>
                     <scope>test</scope>

@@ -94,8 +94,8 @@ public interface ActorSystem extends AutoCloseable {
     void together(Runnable sending);
 
     /**
-     * Spawns an instance. Its id can be used at once. If its {@code @Spawn} handler refuses the birth, messages to the id
-     * are dead letters.
+     * Spawns an instance. Its id can be used at once. If its {@code @Spawn} handler refuses the birth, that is parked, and
+     * messages to the id are dead letters.
      *
      * <p>For a plain class, prefer {@link Actors#create(java.util.function.Consumer)}.
      *
@@ -145,7 +145,7 @@ public interface ActorSystem extends AutoCloseable {
     /**
      * Sends a message to the instance that has the key of a spawning. If none has it, one is spawned first, in the
      * same step; see {@link #ask(KeyedSpawning, Question, Duration)}. If its
-     * handler refuses the birth, the reason is logged and the message is a dead letter; {@link #findOrSpawn} brings the
+     * handler refuses the birth, both are parked; {@link #findOrSpawn} brings the
      * reason to the caller.
      *
      * <p>For a plain class, prefer {@link Actors#send}.

@@ -122,8 +122,16 @@ public interface Actors<A> {
     @CheckReturnValue("use findOrSpawn if you need not know whether the key was free")
     CompletableFuture<Id<A>> trySpawn(KeyedSpawning<A> spawning);
 
-    /** {@return the number of living instances in the domain of this system: exact while the system is idle, else at most one turn old} */
+    /**
+     * {@return the number of living instances} It is exact while the system is idle, and otherwise at most one turn old.
+     * In a cluster it asks all domains, and waits for them as {@code Query.from(actors).count().join()} does.
+     *
+     * @throws IllegalStateException if a handler calls it in a cluster, as a handler must not wait
+     */
     long count();
+
+    /** {@return the same for the domains that this process runs at the moment} It never waits. */
+    long countHere();
 
     /**
      * One instance with its state between two turns; empty if the id is dead.

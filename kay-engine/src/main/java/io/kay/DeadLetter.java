@@ -5,14 +5,16 @@ import org.jspecify.annotations.Nullable;
 import io.kay.internal.guard.StoredName;
 
 /**
- * A message that found no instance.
+ * A message that found no instance, or a sent birth whose key was taken. Dead letters are counted, and shown to the
+ * listeners.
  *
- * <p>Dead letters are counted, logged at debug level under the name of this class, and passed to the listeners. A
- * message to {@code Id.none()}, to an unknown domain, or to a type that does not understand it is a dead letter too,
- * with a warning every ten seconds at most.
+ * <p>Under the policy undo, kay then {@linkplain io.kay.parking.ParkedMessages parks} the message. One to a dead id is
+ * parked only with commits. What it does not park, it logs under the name of this class, with a warning every ten
+ * seconds at most. So it does with a message to {@code Id.none()}, to an unknown domain, or to a type that does not
+ * understand it, and with messages to dead ids once 50,000 of the type are parked.
  *
- * <p>Under the policy undo, a message to a key that nobody has is {@linkplain io.kay.parking.ParkedMessages parked}
- * instead, unless a timer has sent it or the system has a listener for dead letters.
+ * <p>These are only counted and shown: the message of a timer, which ends with its instance; a step's message to a dead
+ * id; that of a browser; and all to a type with {@link io.kay.failure.DropsDeadLetters}.
  *
  * @param type name of the actor type it was sent to
  * @param recipient the dead id

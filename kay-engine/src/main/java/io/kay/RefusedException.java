@@ -17,15 +17,13 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A {@code @Spawn} handler refuses the birth. The instance never lives: its state is gone, and messages to its id are
- * dead letters. {@link ActorSystem#trySpawn} and {@link World#trySpawn} fail with this exception. If the instance was
- * spawned by {@code spawn}, nobody waits for the reason, and it is logged.
+ * dead letters. {@link ActorSystem#trySpawn} and {@link World#trySpawn} fail with this exception.
  *
  * <p>The handler of a {@link Question} refuses the answer. The instance is as it was before, and the asker's future or
  * reply fails with this exception. So do {@code collect}, a page and a stream of answers as soon as one instance refuses.
- * If the question was sent to one instance instead of asked, the reason is logged.
  *
- * <p>A refused message that nobody waits for is parked. Under {@link io.kay.failure.FailurePolicy#PANIC} it is a panic, as
- * every exception is, unless it is a question or a birth.
+ * <p>A refused message or birth that nobody waits for is parked. Under {@link io.kay.failure.FailurePolicy#PANIC} it is
+ * a panic, as every exception is. Only the reason of a question or a birth is logged there instead.
  *
  * <p>Each partition logs up to ten reasons a second, and then the number of the others.
  */

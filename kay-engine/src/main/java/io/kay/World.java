@@ -32,7 +32,7 @@ import io.kay.annotation.CheckReturnValue;
  * }
  * }</pre>
  *
- * <p>Messages arrive in order from one sender to one recipient, broadcasts included. With commits, each takes effect
+ * <p>A message is handled before the later messages and calls of its sender to that recipient, broadcasts included. With commits, each takes effect
  * once, also across a crash; without storage, at most once. Nothing that a handler
  * does here happens if its call fails.
  */

@@ -619,8 +619,8 @@ public final class ActorSystemBuilder {
     }
 
     /**
-     * Adds a listener for dead letters. It is called on the worker's thread and must be quick. It also gets the
-     * messages to keys that nobody has, which the policy undo would otherwise park.
+     * Adds a listener for dead letters. It is called on the worker's thread and must be quick. It only observes:
+     * {@link DeadLetter} says which of them kay parks.
      *
      * @param value receives each dead letter
      * @return this

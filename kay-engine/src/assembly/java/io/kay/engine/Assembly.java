@@ -43,10 +43,10 @@ import io.kay.internal.memory.ChunkStorage;
 import io.kay.internal.memory.TrackingBudget;
 import io.kay.internal.panic.Panics;
 import io.kay.internal.query.ClaimLookup;
-import io.kay.internal.query.Courtesy;
-import io.kay.internal.query.HeapBudget;
 import io.kay.internal.query.Queries;
-import io.kay.internal.query.QueryHost;
+import io.kay.internal.query.heap.HeapBudget;
+import io.kay.internal.query.pass.Courtesy;
+import io.kay.internal.query.pass.QueryHost;
 import io.kay.internal.reply.AskExpiry;
 import io.kay.internal.reply.Diagnosis;
 import io.kay.internal.reply.DomainAnswers;
@@ -256,7 +256,8 @@ final class Assembly {
                 .ifPresent(claim -> feeds.endWhile(() -> claim.outage().isPresent()));
         partitions = new Partitions(registry,
                 new PartitionServices(storage, routing, deadLetters, panics, timers, replies, expiry, this::diagnosis,
-                        ingress, workers, execution, execution, firstAsk, parking.intake(routing, storage, execution),
+                        ingress, workers, execution, execution, firstAsk,
+                        parking.intake(routing, storage, execution, settings.commits()),
                         feeds));
         partitions.all().forEach(partition -> replies.add(partition.replies()));
         List<CommitPart> changes = settings.commits() ? trackChanges() : List.of();
@@ -339,7 +340,9 @@ final class Assembly {
             Duration timeout = settings.sending().askTimeout();
             GeneratedKeys keys = new GeneratedKeys(registry, execution, firstAsk,
                     (counter, reserve) -> asks.ask(counter, reserve, timeout));
-            DomainTransactions domain = new DomainTransactions(routing, calls, lifeCycle, execution, keys,
+            DomainTransactions domain = new DomainTransactions(routing, calls,
+                    (other, action) -> Objects.requireNonNull(streams).whenConfirmed(other, action), lifeCycle,
+                    execution, keys,
                     new DomainTransactions.Options(timeout, settings.commits(), settings.place().inCluster(),
                             resumes, settings.publishing().sink()));
             DomainQueries.of(domain).readBy(queries.lockedRows());

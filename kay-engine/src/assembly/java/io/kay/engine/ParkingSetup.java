@@ -78,9 +78,9 @@ final class ParkingSetup {
     }
 
     /** What the partitions call. */
-    Parking intake(Routing routing, ChunkStorage storage, TimeSource time) {
+    Parking intake(Routing routing, ChunkStorage storage, TimeSource time, boolean commits) {
         setAside.check(routing.registry());
-        lot = on ? new ParkingLot(routing, storage, time, setAside) : null;
+        lot = on ? new ParkingLot(routing, storage, time, setAside, commits) : null;
         return lot == null ? Parking.NONE : lot.intake();
     }
 

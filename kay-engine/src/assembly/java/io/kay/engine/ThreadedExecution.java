@@ -29,7 +29,7 @@ import io.kay.internal.guard.Durations;
 import io.kay.internal.guard.UserCode;
 import io.kay.internal.lifecycle.Clock;
 import io.kay.internal.lifecycle.LifeCycle;
-import io.kay.internal.query.HeapBudget;
+import io.kay.internal.query.heap.HeapBudget;
 import io.kay.internal.reply.SystemFuture;
 import io.kay.internal.route.Routing;
 import io.kay.internal.route.SendProbe;

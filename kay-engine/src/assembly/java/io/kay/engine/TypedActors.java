@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -15,8 +16,10 @@ import io.kay.KeyedSpawning;
 import io.kay.Spawning;
 import io.kay.internal.dispatch.plain.CallChecks;
 import io.kay.internal.dispatch.plain.CallingActors;
+import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.engine.DomainParts;
 import io.kay.internal.route.RegisteredType;
+import io.kay.query.Query;
 import io.kay.query.QuerySource;
 
 /** The actors of one type, for users. Any thread. */
@@ -113,6 +116,23 @@ final class TypedActors<A> extends CallingActors<A> implements QuerySource.Provi
 
     @Override
     public long count() {
+        List<Assembly> here = shown.get();
+        if (here.size() == 1 && here.getFirst().registry.isAlone()) {
+            return countHere();
+        }
+        if (isWorker()) {
+            throw new IllegalStateException("A handler cannot wait until all domains have counted their " + name()
+                    + ". Use countHere() for those of this process, or count outside the handler");
+        }
+        try {
+            return OpenTransaction.within(null, () -> Query.from(this).inspecting().count().join());
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    @Override
+    public long countHere() {
         long all = all().bits();
         return shown.get()
                 .stream()

@@ -12,8 +12,8 @@ import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 import io.kay.InspectionException;
-import io.kay.internal.query.WatchedQuery;
-import io.kay.internal.query.WatchedQuery.Result;
+import io.kay.internal.query.watch.WatchedQuery;
+import io.kay.internal.query.watch.WatchedQuery.Result;
 import io.kay.query.Query;
 
 /**

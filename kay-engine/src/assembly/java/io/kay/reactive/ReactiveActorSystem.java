@@ -397,8 +397,8 @@ public final class ReactiveActorSystem {
     }
 
     /**
-     * As {@link #askEvery}, but leaves out an answer that {@linkplain Object#equals equals} the one before it, or has the
-     * same content in its arrays. With commits, each answer that is emitted is committed. A stream cannot
+     * As {@link #askEvery}, but leaves out an answer with the same values as the one before it, whatever its
+     * {@code equals} says. With commits, each answer that is emitted is committed. A stream cannot
      * carry null, so answer with an {@code Optional} if watchers must see that a value has gone.
      *
      * <p>A subscriber gets its first answer by an ask of its own. After that, all who watch the same question to the same
@@ -438,11 +438,10 @@ public final class ReactiveActorSystem {
 
     /** The question is empty for a system that the application has written. There each subscriber asks for itself. */
     private <R> Flux<R> watch(Mono<WatchedQuestion<R>> question, Object to, Mono<R> ask, Duration period) {
-        Flux<R> unshared = repeated(ask, period);
+        Flux<R> unshared = repeated(ask, period).distinctUntilChanged();
         return mayWait(question).map(watched -> keepingAlive(to, watchers.watch(watched, ask, Durations.nanos(period))))
                 .defaultIfEmpty(unshared)
                 .flatMapMany(answers -> answers)
-                .distinctUntilChanged()
                 .transform(StreamListener::told);
     }
 

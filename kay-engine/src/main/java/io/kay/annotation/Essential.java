@@ -10,8 +10,7 @@ import java.lang.annotation.Target;
  * Marks a message, question or spawning record as essential. It overtakes other messages in the inbox and is handled
  * even during a panic. Meant for control and diagnosis, not for speed. In a plain class, it goes on a public method.
  *
- * <p>An essential message overtakes births as well. With {@code send(birth, message)} it waits for that birth. But if
- * the birth goes to another machine, the message may arrive first and find no instance.
+ * <p>An essential message overtakes births as well. But a birth that is sent together with it is essential too.
  */
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -23,8 +23,8 @@ import java.lang.annotation.Target;
  *
  * <h2>Order of calls</h2>
  *
- * <p>{@code find} comes after all that its thread has sent, and after what other threads have sent through the same
- * system. So it finds nothing once you have sent the message that ends the instance. These are the exceptions to the
+ * <p>{@code find} comes after all sends of the process that have returned, as a call does. So it
+ * finds nothing once you have sent the message that ends the instance. These are the exceptions to the
  * order of calls:
  *
  * <ul>

@@ -43,9 +43,9 @@ public enum FailurePolicy {
      * <ul>
      * <li>If the function given to {@code thenSend} throws, {@code orElseSend} gets the exception. If that function
      *     throws too, the instance panics.
-     * <li>A refused question fails with its {@code RefusedException}, and a request id remembers that, even if the
-     *     question was only sent. Any other one-way message that is refused, exceeds a limit, or meets a full list or
-     *     request table is parked without automatic retries. A refused birth by {@code spawn} is only logged.
+     * <li>A refused question fails with its {@code RefusedException}, and a request id remembers that.
+     *     A message or birth that nobody waits for is parked without automatic retries if it is refused, exceeds a limit,
+     *     or meets a full list or request table.
      * <li>Named timers change when the call has succeeded. Within the handler, {@code pending()} shows the timer as it
      *     was before.
      * <li>Messages wait for the end of the call that sends them, and count against {@code kay.memory-limit} until then.

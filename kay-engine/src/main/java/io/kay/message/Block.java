@@ -33,6 +33,9 @@ public final class Block {
     /** Upper limit of all bounds: far above the largest message, yet an envelope can be added without overflow. */
     public static final int BOUNDLESS = Integer.MAX_VALUE - 1024;
 
+    /** In the place of a sequence number that is not known. It is lower than all others. */
+    public static final long UNKNOWN = Long.MIN_VALUE;
+
     private final MemorySegment bytes;
     private final int capacity;
     private final @Nullable Home home;
@@ -42,6 +45,8 @@ public final class Block {
     private int messages;
     private boolean spawns;
     private long filledSince;
+    private long opened = UNKNOWN;
+    private long published = UNKNOWN;
     private @Nullable Moment moment;
     private int origin;
     private @Nullable TraceContext trace;
@@ -117,6 +122,26 @@ public final class Block {
     /** When the first message was written, by the system's clock. */
     public long filledSince() {
         return filledSince;
+    }
+
+    /** A sequence number from before any of its messages was sent, or {@link #UNKNOWN}. */
+    public long opened() {
+        return opened;
+    }
+
+    /** Sets {@link #opened()}. */
+    public void opened(long sequence) {
+        opened = sequence;
+    }
+
+    /** A sequence number from after all its messages were sent. It is {@link #UNKNOWN} unless external threads sent them. */
+    public long published() {
+        return published;
+    }
+
+    /** Sets {@link #published()}. */
+    public void published(long sequence) {
+        published = sequence;
     }
 
     /** Offset of the next message to handle. */
@@ -219,6 +244,8 @@ public final class Block {
         read = 0;
         messages = 0;
         spawns = false;
+        opened = UNKNOWN;
+        published = UNKNOWN;
         origin = 0;
         moment(null);
         trace(null);
@@ -247,6 +274,8 @@ public final class Block {
         messages = source.messages;
         spawns = source.spawns;
         filledSince = source.filledSince;
+        opened = source.opened;
+        published = source.published;
         origin = source.origin;
         moment(source.moment);
         trace(source.trace);

@@ -49,8 +49,9 @@
  * <tr><td>A transaction is given up, as when it has waited for a lock until the ask timeout.</td> <td>fails, and the
  * message is parked</td></tr>
  * <tr><td>A message goes to a key that nobody has, or to an id that no instance can have, such as
- * {@code Id.none()}.</td> <td>fails under each policy, unless the system has a listener for dead letters</td></tr>
- * <tr><td>A birth or a request that was only sent is refused, and dropped.</td> <td>fails</td></tr>
+ * {@code Id.none()}.</td> <td>fails under each policy, unless the key is of a type with
+ * {@link io.kay.failure.DropsDeadLetters}</td></tr>
+ * <tr><td>A birth or a request that was only sent is refused.</td> <td>fails</td></tr>
  * <tr><td>A question fails, is refused or times out, or the function of its {@code thenSend} throws.</td> <td>fails,
  * unless {@code orElseSend} takes the exception</td></tr>
  * <tr><td>A callee throws.</td> <td>fails, unless its caller catches the exception</td></tr>

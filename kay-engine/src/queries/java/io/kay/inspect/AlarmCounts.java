@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.kay.internal.dispatch.ActorTypeDefinition;
 import io.kay.internal.dispatch.AlarmDefinition;
-import io.kay.internal.query.RowSink;
+import io.kay.internal.query.result.RowSink;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.RowAlarm;
 import io.kay.internal.row.Tails;
@@ -56,7 +56,7 @@ final class AlarmCounts extends RowSink {
     }
 
     @Override
-    protected void endSlice(Partition partition) {
+    public void endSlice(Partition partition) {
         now = UNREAD;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.kay.Id;
 import io.kay.api.Internal;
 import io.kay.internal.inspect.FieldTypes;
-import io.kay.internal.query.RowFilter;
+import io.kay.internal.query.filter.RowFilter;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.row.StateField;

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
-import io.kay.internal.query.BackgroundScan;
-import io.kay.internal.query.RowSink;
+import io.kay.internal.query.pass.BackgroundScan;
+import io.kay.internal.query.result.RowSink;
 import io.kay.internal.row.Tails;
 
 /** Statistics of one field. The first pass finds the range of the values, the second fills the histogram. */

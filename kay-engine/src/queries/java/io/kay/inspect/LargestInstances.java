@@ -4,7 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 import java.util.PriorityQueue;
 
-import io.kay.internal.query.RowSink;
+import io.kay.internal.query.result.RowSink;
 import io.kay.internal.row.FieldKind;
 import io.kay.internal.row.InstanceBytes;
 import io.kay.internal.row.StateField;

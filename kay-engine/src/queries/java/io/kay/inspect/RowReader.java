@@ -17,7 +17,7 @@ import io.kay.internal.memory.InstanceStore;
 import io.kay.internal.memory.KeyedRows;
 import io.kay.internal.memory.SlotCursor;
 import io.kay.internal.memory.SlotScan;
-import io.kay.internal.query.RowFilter;
+import io.kay.internal.query.filter.RowFilter;
 import io.kay.internal.row.StateField;
 import io.kay.internal.sample.Ranking;
 import io.kay.internal.turn.run.Backlog;

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.Instance;
-import io.kay.internal.query.BackgroundScan;
-import io.kay.internal.query.HeapSize;
-import io.kay.internal.query.RowSink;
+import io.kay.internal.query.heap.HeapSize;
+import io.kay.internal.query.pass.BackgroundScan;
+import io.kay.internal.query.result.RowSink;
 import io.kay.internal.row.StateReader;
 import io.kay.internal.row.Tails;
 import io.kay.internal.turn.run.Partition;
@@ -113,7 +113,7 @@ final class TopInstances extends RowSink {
 
     /** Reads the chosen instances while they still have the values for which they were chosen. */
     @Override
-    protected void endSlice(Partition partition) {
+    public void endSlice(Partition partition) {
         for (Candidate candidate : withoutImage) {
             if (!candidate.dropped) {
                 Instance<?> image = partition.image(new Id<>(candidate.id)).orElseThrow();

@@ -48,16 +48,16 @@ import io.kay.stale.StaleReads;
  * <h2>What a query sees</h2>
  *
  * <ul>
- * <li>An instance that lives throughout is read exactly once. One that is born or dies meanwhile is read at most once.
- * <li>Messages that have reached their domain before the query are handled first. What their handlers send may not be,
- *     and a broadcast may be half done. A query waits a second at most for messages that a lock holds up, and within a
+ * <li>It shows the instances as they all were at one moment. So it has a transaction whole or not at all, and no effect
+ *     without its cause. This does not hold if it {@linkplain #mayBeStale may be stale} or is {@link #inspecting}.
+ * <li>Messages that have reached their domain before the query are handled first. What their handlers send may not be.
+ *     A query waits a second at most for messages that a lock holds up, and within a
  *     transaction not at all.
  * <li>It sees each transaction that was answered before it. If a transaction on the queried type is undecided because
  *     another domain is down, the query waits, and may time out. A query that names only other keys or ids does not
  *     wait.
- * <li>It sees all changes of a transaction to the queried type, or none, and delays no writer for that. This does not hold
- *     between the pieces of a {@link #cursor} or {@link #stream}, nor if it {@linkplain #mayBeStale may be stale} or is
- *     {@link #inspecting}.
+ * <li>Writers wait only while its moment is agreed. Messages that change rows faster than it reads them, as a broadcast
+ *     does, also wait until their partition is read.
  * <li>What a result refers to is read afterwards, so it may be newer than the result.
  * <li>With commits, the result waits until all that it read is durable, so no crash contradicts it.
  * <li>An instance that a panic pauses is read as it was before the handler, without later essential messages. If its
@@ -151,9 +151,12 @@ public final class Query<A> {
     private final List<Ordering<?>> order;
     private final long skip;
     private final long limit;
+    /** Whether its condition has a time that a text has named as {@code now}. */
+    private final boolean namesNow;
 
     private Query(QuerySource source, Scope scope, List<String> selected, List<Ordering<?>> order, long skip,
-            long limit) {
+            long limit, boolean namesNow) {
+        this.namesNow = namesNow;
         this.source = source;
         this.scope = scope;
         this.selected = selected;
@@ -175,7 +178,7 @@ public final class Query<A> {
         }
         QuerySource source = provider.querySource();
         return new Query<>(source, new Scope(Condition.always(), Id.EVERYWHERE, false, TIMEOUT),
-                source.schema().stored(), List.of(), 0, Long.MAX_VALUE);
+                source.schema().stored(), List.of(), 0, Long.MAX_VALUE, false);
     }
 
     /** {@return the names that it may use} */
@@ -266,7 +269,7 @@ public final class Query<A> {
                 longer.add(key);
             }
         }
-        return new Query<>(source, scope, selected, List.copyOf(longer), skip, limit);
+        return new Query<>(source, scope, selected, List.copyOf(longer), skip, limit, namesNow);
     }
 
     /**
@@ -279,7 +282,7 @@ public final class Query<A> {
         for (String name : fields) {
             names.addAll(schema().selected(name));
         }
-        return new Query<>(source, scope, List.copyOf(names), order, skip, limit);
+        return new Query<>(source, scope, List.copyOf(names), order, skip, limit, namesNow);
     }
 
     /**
@@ -288,7 +291,7 @@ public final class Query<A> {
      * @param rows 0 or more
      */
     public Query<A> skip(long rows) {
-        return new Query<>(source, scope, selected, order, notNegative("skip", rows), limit);
+        return new Query<>(source, scope, selected, order, notNegative("skip", rows), limit, namesNow);
     }
 
     /**
@@ -297,7 +300,7 @@ public final class Query<A> {
      * @param rows 0 or more
      */
     public Query<A> limit(long rows) {
-        return new Query<>(source, scope, selected, order, skip, notNegative("limit", rows));
+        return new Query<>(source, scope, selected, order, skip, notNegative("limit", rows), namesNow);
     }
 
     private static long notNegative(String what, long rows) {
@@ -343,7 +346,7 @@ public final class Query<A> {
      */
     public Query<A> mayBeStale(Duration staleness) {
         return new Query<>(source, scope.allowing(Durations.requireNotNegative("staleness", staleness)), selected,
-                order, skip, limit);
+                order, skip, limit, namesNow);
     }
 
     /**
@@ -353,12 +356,12 @@ public final class Query<A> {
     */
     @Internal
     public Query<A> calledBy(String method) {
-        return new Query<>(source, scope.calledBy(method), selected, order, skip, limit);
+        return new Query<>(source, scope.calledBy(method), selected, order, skip, limit, namesNow);
     }
 
     private Query<A> with(Scope other) {
         return new Query<>(source, other.allowing(scope.staleness()).calledBy(scope.caller()), selected, order, skip,
-                limit);
+                limit, namesNow);
     }
 
     /** {@return the number of matches} */
@@ -413,7 +416,15 @@ public final class Query<A> {
     /** The query for all instances of another type, with the timeout and the staleness of this one. */
     Query<Object> ofType(String name) {
         return new Query<>(source.sourceOf(name), scope.matching(Condition.always()).in(Id.EVERYWHERE), List.of(),
-                List.of(), 0, Long.MAX_VALUE);
+                List.of(), 0, Long.MAX_VALUE, false);
+    }
+
+    Query<A> namingNow() {
+        return new Query<>(source, scope, selected, order, skip, limit, true);
+    }
+
+    boolean namesNow() {
+        return namesNow;
     }
 
     QuerySource source() {
@@ -421,7 +432,7 @@ public final class Query<A> {
     }
 
     Query<A> on(QuerySource other) {
-        return new Query<>(other, scope, selected, order, skip, limit);
+        return new Query<>(other, scope, selected, order, skip, limit, namesNow);
     }
 
     /** All but its source that decides its results. */
@@ -501,11 +512,15 @@ public final class Query<A> {
 
     /**
      * {@return the rows page by page} Without an order they come as they are stored. With one, each page of up to
-     * 20,000 rows takes a pass over all instances, and an instance whose place in the order changes meanwhile may repeat
-     * or be missed.
+     * 20,000 rows takes a pass over all instances.
      */
     public QueryCursor<A> cursor() {
-        return new QueryCursor<>(source, scope, selected, order, order.isEmpty() ? 0 : CURSOR_WINDOW, skip, limit);
+        return cursor(true);
+    }
+
+    QueryCursor<A> cursor(boolean showsOneState) {
+        return new QueryCursor<>(source, scope, selected, order, order.isEmpty() ? 0 : CURSOR_WINDOW, skip, limit,
+                showsOneState);
     }
 
     /** {@return the rows of a {@link #cursor()}} The stream blocks for each page, so it is not for handlers. */
@@ -514,7 +529,8 @@ public final class Query<A> {
         return Stream
                 .iterate(Optional.of(List.<Row<A>>of()), Optional::isPresent,
                         _ -> cursor.hasNext() ? Optional.of(await(cursor.next())) : Optional.empty())
-                .flatMap(page -> page.orElseThrow().stream());
+                .flatMap(page -> page.orElseThrow().stream())
+                .onClose(cursor::close);
     }
 
     private static <T> T await(CompletableFuture<T> page) {

@@ -11,14 +11,23 @@ import io.kay.query.QuerySource.Page;
 import io.kay.query.QuerySource.Scope;
 
 /**
- * Reads the matches of a query page by page. It holds nothing in the system, so it needs no closing. One thread at a
- * time, and one page at a time.
+ * Reads the matches of a query page by page. All pages together show the state at the time of the first, as one SQL
+ * statement does. Meanwhile kay copies the instances that change, so close a cursor that you do not read to its end. One
+ * thread at a time, and one page at a time.
+ *
+ * <p>A page fails with an {@link io.kay.InspectionException} if that state is lost: the copies need more heap than a query
+ * may have, a broadcast changes thousands of unread instances, a domain moves, or no page was asked for within the query's
+ * timeout. With {@link Query#mayBeStale}, it keeps no state and cannot lose one. Each page then shows the instances as it
+ * finds them, and with an order, one that changes its place may repeat or be missed.
  *
  * @param <A> the actor type
  */
-public final class QueryCursor<A> {
+public final class QueryCursor<A> implements AutoCloseable {
 
     private final QuerySource source;
+    private final boolean showsOneState;
+    /** Null before the first page. Volatile: any thread may close it. */
+    private volatile @Nullable QuerySource pages;
     private final Scope scope;
     private final List<String> fields;
     private final List<Ordering<?>> order;
@@ -33,7 +42,8 @@ public final class QueryCursor<A> {
     private int rows;
 
     QueryCursor(QuerySource source, Scope scope, List<String> fields, List<Ordering<?>> order, int window, long skip,
-            long limit) {
+            long limit, boolean showsOneState) {
+        this.showsOneState = showsOneState;
         this.source = source;
         this.scope = scope;
         this.fields = fields;
@@ -55,10 +65,15 @@ public final class QueryCursor<A> {
         if (!hasNext()) {
             return CompletableFuture.completedFuture(List.of());
         }
-        if (window == 0) {
-            return source.walk(scope.in(domains.getFirst()), fields, after).thenApply(this::advance);
+        QuerySource from = pages;
+        if (from == null) {
+            from = showsOneState ? source.forPagesOf(this, scope.domain()) : source;
+            pages = from;
         }
-        return source.range(scope, fields, order, after, skip, Math.min(left, rows), false).thenApply(page -> {
+        if (window == 0) {
+            return from.walk(scope.in(domains.getFirst()), fields, after).thenApply(this::advance);
+        }
+        return from.range(scope, fields, order, after, skip, Math.min(left, rows), false).thenApply(page -> {
             skip = 0;
             rows = Math.clamp(2L * page.rows().size(), 1, window);
             return advance(page);
@@ -76,6 +91,18 @@ public final class QueryCursor<A> {
         } else if (after.isEmpty()) {
             domains.removeFirst();
         }
+        if (domains.isEmpty()) {
+            close();
+        }
         return wanted;
+    }
+
+    /** Lets go of the state that its pages show. The last page does that too. Any thread. */
+    @Override
+    public void close() {
+        QuerySource from = pages;
+        if (from != null && showsOneState) {
+            from.endPages();
+        }
     }
 }

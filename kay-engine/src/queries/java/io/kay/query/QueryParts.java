@@ -28,6 +28,35 @@ public final class QueryParts {
     }
 
     /**
+     * {@return the same query, whose condition has got the present time for the word {@code now}}
+     *
+     * @param <A> the actor type
+     * @param query any
+     */
+    public static <A> Query<A> namingNow(Query<A> query) {
+        return query.namingNow();
+    }
+
+    /**
+     * {@return a cursor each of whose pages shows the instances as it finds them} So it outlasts broadcasts and moves.
+     *
+     * @param <A> the actor type
+     * @param query any
+     */
+    public static <A> QueryCursor<A> pageByPage(Query<A> query) {
+        return query.cursor(false);
+    }
+
+    /**
+     * {@return whether a query comes from {@link #namingNow}}
+     *
+     * @param query any
+     */
+    public static boolean namesNow(Query<?> query) {
+        return query.namesNow();
+    }
+
+    /**
      * {@return the same query, run by another source}
      *
      * @param <A> the actor type

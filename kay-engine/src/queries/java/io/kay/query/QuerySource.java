@@ -30,6 +30,19 @@ public interface QuerySource {
      */
     QuerySource sourceOf(String name);
 
+    /**
+     * {@return a source whose pages together show one state, until {@link #endPages}}
+     *
+     * @param pages reads them
+     * @param domains as {@link Scope#domain}
+     */
+    default QuerySource forPagesOf(QueryCursor<?> pages, int domains) {
+        return sourceOf(schema().type()).forPagesOf(pages, domains);
+    }
+
+    /** No further page is read of a source from {@link #forPagesOf}. */
+    default void endPages() {}
+
     /** {@return a check of the rows that one result refers to, which throws once they are too large together} */
     Consumer<List<? extends Row<?>>> newSizeCheck();
 

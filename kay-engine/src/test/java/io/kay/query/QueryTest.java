@@ -109,9 +109,8 @@ class QueryTest {
             List<Id<Crate>> walked = new ArrayList<>();
 
             List<Id<Crate>> swept = churn(kit, alive, crates(kit.system()).ids());
-            assertThat(swept.size()).as("some died before they were read, some after")
-                    .isStrictlyBetween(alive.size(),
-                            10_000);
+            assertThat(swept.size()).as("some died before its moment, most after")
+                    .isStrictlyBetween(alive.size(), 10_000);
             assertOnce(alive, swept);
             while (cursor.hasNext()) {
                 churn(kit, alive, cursor.next()).forEach(row -> walked.add(row.id()));
@@ -122,7 +121,9 @@ class QueryTest {
 
     private static <T> T churn(ActorTestKit kit, List<Id<Crate>> alive, CompletableFuture<T> result) {
         while (!result.isDone()) {
-            IntStream.range(0, 2).forEach(_ -> kit.send(alive.removeLast(), new Drop()));
+            if (alive.size() > 2000) {
+                IntStream.range(0, 2).forEach(_ -> kit.send(alive.removeLast(), new Drop()));
+            }
             kit.spawn(new Pack(0));
             kit.run(3);
         }

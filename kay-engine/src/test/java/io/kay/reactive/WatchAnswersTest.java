@@ -58,6 +58,22 @@ class WatchAnswersTest {
 
         record Plus(int[] summands) implements Question<Board, int[]> {}
 
+        record Read() implements Question<Board, Reading> {}
+
+        /** Is equal by its name alone, as an entity is. */
+        record Reading(String name, int value) {
+
+            @Override
+            public boolean equals(Object other) {
+                return other instanceof Reading reading && name.equals(reading.name);
+            }
+
+            @Override
+            public int hashCode() {
+                return name.hashCode();
+            }
+        }
+
         record Now() implements Question<Board, Long> {}
 
         record Later() implements Question<Board, Integer> {}
@@ -82,6 +98,11 @@ class WatchAnswersTest {
         @Receive
         int[] plus(Plus plus) {
             return IntStream.of(plus.summands()).map(summand -> summand + value()).toArray();
+        }
+
+        @Receive
+        Reading read(Read read) {
+            return new Reading("board", value());
         }
 
         @Receive
@@ -133,6 +154,16 @@ class WatchAnswersTest {
                     .expectNext("[15,15,25]")
                     .then(() -> engine.send(board, new Board.Write(6)))
                     .expectNext("[16,16,26]")
+                    .thenCancel()
+                    .verify(TIMEOUT);
+        }
+
+        @Test
+        void aChangeComesThoughTheAnswersAreEqual() {
+            StepVerifier.create(system.watchAnswers(board, new Board.Read(), PERIOD).map(Board.Reading::value))
+                    .expectNext(0)
+                    .then(() -> engine.send(board, new Board.Write(5)))
+                    .expectNext(5)
                     .thenCancel()
                     .verify(TIMEOUT);
         }

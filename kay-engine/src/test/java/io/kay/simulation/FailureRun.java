@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 
 import io.kay.Id;
 import io.kay.KayException;
+import io.kay.NoSuchInstanceException;
 import io.kay.Panic;
 import io.kay.PanicScope;
 import io.kay.Question;
@@ -317,6 +318,12 @@ final class FailureRun {
         return born ? parked.parts.getFirst() : parked;
     }
 
+    /** A message to the id of a birth that was refused or dropped. No retry helps it. */
+    private static boolean isToUnborn(ParkedMessage parked) {
+        return parked.message().orElse(null) instanceof Nameless.Greet
+                && parked.causeClass().equals(NoSuchInstanceException.class.getName());
+    }
+
     /** Retries until only the calls are left that always fail. Skips those that hold an instance. */
     private void settle() {
         Engine system = cluster.engine(0);
@@ -325,7 +332,8 @@ final class FailureRun {
             int before = script.attempts.size();
             cluster.runUntil(() -> false);
             long retried =
-                    resolvePanics() + cluster.answer(system.parked().retry(message -> !call(message).alwaysFails()));
+                    resolvePanics() + cluster.answer(
+                            system.parked().retry(message -> !call(message).alwaysFails() && !isToUnborn(message)));
             if (retried == 0) {
                 retried = repeatRequests(system);
             }
@@ -390,7 +398,8 @@ final class FailureRun {
     private void audit() {
         Engine system = cluster.engine(0);
         requests().toList().forEach(call -> checkRepetition(call, ask(system, call)));
-        cluster.answer(system.parked().list(10_000)).forEach(message -> model.left.add(call(message)));
+        cluster.answer(system.parked().list(10_000))
+                .forEach(message -> (isToUnborn(message) ? model.toUnborn : model.left).add(call(message)));
         List<List<Long>> states = Stream
                 .of(read(Performer.class, new Performer.Read()), read(Named.class, new Named.Read()),
                         read(Nameless.class, new Nameless.Read()), read(Ledger.class, new Ledger.Read()))

@@ -38,14 +38,16 @@ class PlantedIndexFaultsTest {
                 "internal.memory.IndexFaults#markUnlessInBroadcast"),
         NO_MARK_FOR_A_LIST(IN_MEMORY, "internal.row.Tails", "beforeTailWrite", ""),
         CHANGED_ROW_STAYS_IN_THE_TREE(IN_MEMORY, "internal.memory.RowsInOrder#update", "remove", ""),
-        TIES_ARE_NOT_SEEN(IN_MEMORY, "internal.query.FirstRows$Search", "isTie", "internal.query.LookupFaults#noTie"),
+        TIES_ARE_NOT_SEEN(IN_MEMORY, "internal.query.access.FirstRows$Search", "isTie",
+                "internal.query.pass.LookupFaults#noTie"),
         NO_MARK_AT_A_BIRTH(IN_MEMORY, "internal.memory.InstanceStore", "markBorn", ""),
         NO_MARK_WHEN_A_BIRTH_IS_RETRIED(PANICS, "internal.turn.run.Births", "touchForRollback",
                 "internal.memory.IndexFaults#touchWithoutMark"),
         NO_MARK_FOR_THE_ROW_THAT_A_DEATH_MOVES(IN_MEMORY, "internal.memory.InstanceStore", "markMoved", ""),
-        PAUSED_INSTANCES_ARE_NO_CANDIDATES(PANICS, "internal.query.Pass$Reader", "ids",
-                "internal.query.LookupFaults#nobody"),
-        CANDIDATES_REPEAT(IN_MEMORY, "internal.query.Lookup#rows", "distinct", "internal.query.LookupFaults#sorted"),
+        PAUSED_INSTANCES_ARE_NO_CANDIDATES(PANICS, "internal.query.pass.Pass$Reader", "ids",
+                "internal.query.pass.LookupFaults#nobody"),
+        CANDIDATES_REPEAT(IN_MEMORY, "internal.query.access.Lookup#rows", "distinct",
+                "internal.query.pass.LookupFaults#sorted"),
         PAGES_ARE_NOT_RETURNED(IN_MEMORY, "internal.memory.IndexTable", "trim", "");
 
         private final Predicate<Plan> showsIn;

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.kay.simulation.Call.Way;
 import io.kay.simulation.Script.Attempt;
@@ -35,6 +36,8 @@ final class SkippingModel {
     final Set<Call> perhapsDropped = new HashSet<>();
     /** The calls that are parked at the end, or were held until a resume skipped them. */
     final List<Call> left = new ArrayList<>();
+    /** The messages that are parked as the id of their recipient has no instance. */
+    final List<Call> toUnborn = new ArrayList<>();
     private final Script script;
     private final boolean questionsGetLost;
     /** The attempt of each call that the state has. */
@@ -85,9 +88,13 @@ final class SkippingModel {
         boolean happened = kept.containsKey(call);
         if (due != Due.PERHAPS) {
             assertThat(happened).as("%s took effect", call).isEqualTo(due == Due.YES && !call.alwaysFails());
-            boolean endsAtOnce = call.asked || (call.way == Way.SPAWN && call.ending == Call.Ending.REFUSES);
+
             assertThat(left.contains(call)).as("%s is parked or held", call)
-                    .isEqualTo(due == Due.YES && call.alwaysFails() && !endsAtOnce);
+                    .isEqualTo(due == Due.YES && call.alwaysFails() && !call.asked);
+        }
+        if (happened) {
+            assertThat(toUnborn).as("messages that have missed the instance of %s", call)
+                    .doesNotContainAnyElementsOf(Stream.concat(Stream.of(call), call.parts.stream()).toList());
         }
         call.effects.forEach(effect -> checkEffect(effect, happened && effect.way != Way.CANCELLED_TIMER));
         // A question that is sent with a birth is as doubtful as that.

@@ -195,15 +195,16 @@ class FailedMessagesTest {
     }
 
     @Test
-    void aSentRequestKeepsItsRefusalUnderItsIdButAConflictIsParked() {
+    void aSentRequestThatIsRefusedOrInConflictIsParked() {
         stage.does(1, _ -> {
             throw new RefusedException("no");
         });
         kay.send(doer, new Doer.Request("a", 1));
-        kay.send(doer, new Doer.Request("a", 2));
+        kay.send(doer, new Doer.Request("a", 2)); // the refusal has not taken the id
+        kay.send(doer, new Doer.Request("a", 3));
 
-        assertThat(parked()).map(message -> message.message().orElseThrow()).containsExactly(new Doer.Request("a", 2));
-        assertThatThrownBy(() -> kay.ask(doer, new Doer.Request("a", 1))).hasMessage("no");
+        assertThat(parked()).map(message -> message.message().orElseThrow())
+                .containsExactly(new Doer.Request("a", 1), new Doer.Request("a", 3));
     }
 
     @Test

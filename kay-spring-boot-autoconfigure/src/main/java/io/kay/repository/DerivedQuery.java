@@ -245,6 +245,13 @@ final class DerivedQuery<A> {
         Duration staleness = StaleReads.allowed(declaredStaleness);
         Sort sort = argument(arguments, Sort.class).orElse(Sort.unsorted());
         Sort ofPage = argument(arguments, Pageable.class).map(Pageable::getSort).orElse(Sort.unsorted());
+        for (Sort.Order order : sort.and(ofPage)) { // these may come from a client, unlike the order in a method's name
+            String field = names.field(order.getProperty());
+            if (prepared.schema().has(field) && names.isHidden(field)) {
+                throw new InvalidQueryException(field + " is @Hidden, and the order of the result would show its"
+                        + " values; sort by another field, or put OrderBy into the method's name", field);
+            }
+        }
         Query<A> query = sorted(sorted(prepared.mayBeStale(staleness), sort), ofPage);
         Iterator<Object> values = values(arguments);
         boolean inTransaction = OpenTransaction.current() != null || SystemTransactions.isInUndoableHandler();

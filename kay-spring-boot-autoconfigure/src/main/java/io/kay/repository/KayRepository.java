@@ -57,7 +57,7 @@ import io.kay.query.Query;
  * </ul>
  *
  * <p>A controller can take a {@code Pageable} or a {@code Sort}, in MVC and WebFlux. An unknown field then gets status
- * 400 with the nearest name. The properties {@code spring.data.web.*} need the dependency
+ * 400 with the nearest name, and so does a {@code @Hidden} one. The properties {@code spring.data.web.*} need the dependency
  * {@code org.springframework.boot:spring-boot-data-commons}.
  *
  * <h2>Windows</h2>

@@ -28,7 +28,7 @@ final class Publishers {
                         pages.complete();
                     }
                     return cursor;
-                })
+                }, QueryCursor::close)
                         .concatMap(cursor -> Mono.fromFuture(mapper.readNext(bound, cursor), true)
                                 .flatMapIterable(page -> page), 0));
     }

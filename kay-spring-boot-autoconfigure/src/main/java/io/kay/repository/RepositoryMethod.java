@@ -99,7 +99,8 @@ final class RepositoryMethod<A> {
             return Stream.iterate(Optional.of(List.of()), Optional::isPresent,
                     _ -> cursor.hasNext() ? Optional.of(call.nextPage(query, cursor))
                             : Optional.empty())
-                    .flatMap(page -> page.orElseThrow().stream());
+                    .flatMap(page -> page.orElseThrow().stream())
+                    .onClose(cursor::close);
         }
         return FUTURES.contains(returned) ? call.run() : await(call.run());
     }

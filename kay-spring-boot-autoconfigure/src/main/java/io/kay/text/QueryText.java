@@ -24,6 +24,7 @@ import io.kay.query.InvalidQueryException;
 import io.kay.query.Operator;
 import io.kay.query.Ordering;
 import io.kay.query.Query;
+import io.kay.query.QueryParts;
 import io.kay.query.QuerySchema;
 import io.kay.text.Tokens.Token;
 
@@ -74,7 +75,7 @@ public final class QueryText {
 
     /**
      * {@return a query with one more condition} {@code now} is the time of this call by the clock of the query's
-     * system, however often the query runs.
+     * system, however often the query runs. So a query with {@code now} cannot be watched.
      *
      * <p>All domains, and all pages of a cursor or an export, get that instant. In a test it is the virtual time. At
      * the endpoint, a result that several requests share has the {@code now} of the request that started it, and each
@@ -86,7 +87,12 @@ public final class QueryText {
      * @throws InvalidQueryException with the position, if the text is wrong
      */
     public static <A> Query<A> where(Query<A> query, @Nullable String text) {
-        return text == null || text.isBlank() ? query : query.where(new QueryText(query, text).condition());
+        if (text == null || text.isBlank()) {
+            return query;
+        }
+        QueryText reader = new QueryText(query, text);
+        Query<A> narrowed = query.where(reader.condition());
+        return reader.spellings.namesNow() ? QueryParts.namingNow(narrowed) : narrowed;
     }
 
     /**

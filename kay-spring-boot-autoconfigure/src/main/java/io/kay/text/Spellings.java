@@ -19,6 +19,8 @@ final class Spellings {
     /** The last first, so that a replacement does not move the places of the others. */
     private final Map<Token, String> changed = new TreeMap<>(Comparator.comparingInt(Token::position).reversed());
 
+    private boolean namesNow;
+
     /** Reads the clock at most once. */
     Spellings(Supplier<Instant> clock) {
         now = SingletonSupplier.of(clock);
@@ -57,8 +59,14 @@ final class Spellings {
             }
             return value.text();
         }
+        namesNow = true;
         Instant time = now.get().plus(RelativeTime.offset(value, field.name()));
         return field.at(time).toString();
+    }
+
+    /** Whether one of the values so far was a time such as {@code now - 1h}. */
+    boolean namesNow() {
+        return namesNow;
     }
 
     /** The text with the values that {@link #of} has changed. */

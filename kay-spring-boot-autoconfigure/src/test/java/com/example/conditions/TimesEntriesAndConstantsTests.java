@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import io.kay.query.Condition;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Operator;
 import io.kay.query.Query;
+import io.kay.reactive.ReactiveActorSystem;
 import io.kay.test.ActorTestKit;
 import io.kay.text.QueryText;
 
@@ -133,6 +135,23 @@ class TimesEntriesAndConstantsTests {
                 .isEqualTo("filled = " + start + " and state = SOLD_OUT");
         assertThatThrownBy(() -> QueryText.writtenOut(all, "filled in (" + "now,".repeat(400) + "now)"))
                 .hasMessageContaining("With an instant for each now");
+    }
+
+    @Test
+    void aConditionWithNowIsNotWatchedAsItsTimeWouldStandStill() {
+        ReactiveActorSystem reactive = new ReactiveActorSystem(kit.system());
+        Query<Shelf> recent = QueryText.where(all, "filled >= now - 2h").limit(3);
+
+        assertThatThrownBy(() -> reactive.watchQuery(recent, Duration.ofSeconds(1)).count().blockFirst())
+                .isInstanceOf(InvalidQueryException.class)
+                .hasMessageContaining("A condition with now cannot be watched");
+
+        List<Long> counts = new ArrayList<>();
+        var _ = reactive.watchQuery(QueryText.where(all, "now > 2"), Duration.ofSeconds(1))
+                .count()
+                .subscribe(counts::add);
+        kit.advance(Duration.ofSeconds(1));
+        assertThat(counts).as("of a field with the name now").hasSize(1);
     }
 
     @Test

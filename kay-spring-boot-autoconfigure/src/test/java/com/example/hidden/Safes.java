@@ -17,4 +17,7 @@ public interface Safes extends KayRepository<Safe, String> {
     List<Noted> findByWeight(int weight);
 
     Window<Id<Safe>> findAll(ScrollPosition position, Sort sort);
+
+    Window<Id<Safe>> findAllByOrderByNote(ScrollPosition position);
+
 }

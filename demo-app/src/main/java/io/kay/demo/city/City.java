@@ -135,7 +135,7 @@ class City implements SmartLifecycle {
 
     /** With commits, a panic outlasts a restart. The roads then answer no question, but they can be counted. */
     private void goOn(Snapshot snapshot) {
-        long roads = system.isPanicked() ? system.actors(Road.class).count()
+        long roads = system.isPanicked() ? system.actors(Road.class).countHere()
                 : system.collect(system.here(Road.class), new Road.HowBusy(), Collectors.counting()).join();
         if (roads != borders.homeRoads().length) {
             throw new IllegalStateException("The city in snapshot " + snapshot.name() + " has " + roads

@@ -11,12 +11,14 @@ import io.kay.annotation.ActorType;
 import io.kay.annotation.Essential;
 import io.kay.annotation.Receive;
 import io.kay.annotation.Spawn;
+import io.kay.failure.DropsDeadLetters;
 
 /**
  * Follows a road user for a page: asks it again and again, and shows the page what it answers. It ends when the user has
  * left the city or the page is closed. All of it is essential: a car that crashed can be followed too.
  */
 @ActorType
+@DropsDeadLetters
 public abstract class Follower implements Actor<Follower> {
 
     /** Failed attempts before it gives up. An attempt may fail before the news has come that the user is leaving. */

@@ -43,7 +43,7 @@ public final class Followers {
     /** Timers of the followers themselves would not fire while a panic pauses the system. */
     @Scheduled(fixedRate = PERIOD_MILLIS)
     void look() {
-        if (system.actors(Follower.class).count() > 0) {
+        if (system.actors(Follower.class).countHere() > 0) {
             system.send(system.here(Follower.class), new Follower.Look());
         }
     }

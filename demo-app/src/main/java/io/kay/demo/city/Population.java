@@ -69,7 +69,7 @@ public class Population {
 
     /** How many cars and buses are in the district of this machine, at most a moment ago. */
     long users() {
-        return cars.count() + buses.count();
+        return cars.countHere() + buses.countHere();
     }
 
     /** Lets a user begin anywhere in the district at once: for those that are there when time begins. */

@@ -7,8 +7,10 @@ import io.kay.Fate;
 import io.kay.Id;
 import io.kay.World;
 import io.kay.annotation.Receive;
+import io.kay.failure.DropsDeadLetters;
 
 /** What cars and buses have in common: they drive along roads to a destination, and then to the next one. */
+@DropsDeadLetters // a vehicle may leave the city while a follower asks for it
 public abstract class Vehicle<A extends Vehicle<A>> implements Actor<A>, RoadUser {
 
     private static final float KILOMETRES_PER_HOUR = 3.6f;

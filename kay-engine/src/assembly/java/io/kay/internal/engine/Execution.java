@@ -12,7 +12,7 @@ import io.kay.internal.door.IngressExecution;
 import io.kay.internal.lifecycle.Clock;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.internal.lifecycle.TimeSource;
-import io.kay.internal.query.HeapBudget;
+import io.kay.internal.query.heap.HeapBudget;
 import io.kay.internal.reply.Results;
 import io.kay.internal.storage.save.SnapshotExecution;
 import io.kay.internal.turn.TurnExecution;

@@ -47,6 +47,14 @@ final class Acknowledgements {
         awaitAll(sent);
     }
 
+    /** Waits now for what the caller's batch has sent so far, if some of it goes to other domains. */
+    void awaitPeers() {
+        if (batch.isBound() && !batch.get().receipt.peers().isEmpty()) {
+            awaitAll(batch.get());
+            batch.get().receipt = Receipt.NONE;
+        }
+    }
+
     private void awaitAll(Batch sent) {
         if (!sent.receipt.isEmpty()) {
             durability.await(sent.receipt);

@@ -35,8 +35,6 @@ public final class Entry implements AutoCloseable {
     /** What is to be confirmed: the input, and its recipient in the envelope. */
     private @Nullable Input appended;
     private long recipient;
-    /** A birth that took another lane than its follower, and so is confirmed by another stream. */
-    private @Nullable MessageType birthApart;
     /** The lane to the domain that is to confirm a command, or -1. */
     private int commandLane = -1;
 
@@ -104,9 +102,9 @@ public final class Entry implements AutoCloseable {
 
     private void writePair(Input birth, EncodedMessage first, Input follower, EncodedMessage second, long number) {
         outbox.reservePair(registry.lane(follower.to(), follower.type()), BirthPair.bytes(first, second));
-        address(birth, first, Outbox.UNUSED, Outbox.UNUSED);
+        address(new Input(birth.kind(), birth.to(), birth.type().inLaneOf(follower.type()), first, birth.key(),
+                birth.fromGuest()), first, Outbox.UNUSED, Outbox.UNUSED);
         write(follower, BirthPair.in(Id.domain(recipient), follower.to()), second, number, Envelope.ASKED_FROM_OUTSIDE);
-        birthApart = birth.type().essential() == follower.type().essential() ? null : birth.type();
     }
 
     /** The bytes of an input by key. Those from the journal end with their key already. */
@@ -191,9 +189,6 @@ public final class Entry implements AutoCloseable {
         Set<Receipt.Peer> peers = new LinkedHashSet<>();
         if (appended != null) {
             addPeers(peers, appended.type());
-        }
-        if (birthApart != null) {
-            addPeers(peers, birthApart);
         }
         if (commandLane >= 0) {
             addPeer(peers, commandLane, Channel.USER);

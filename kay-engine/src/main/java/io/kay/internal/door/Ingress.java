@@ -21,6 +21,7 @@ import io.kay.internal.lifecycle.TimeSource;
 import io.kay.internal.link.PeerMessages;
 import io.kay.internal.memory.NoRoom;
 import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageCodec;
 import io.kay.internal.message.MessageType;
 import io.kay.internal.route.BirthPair;
 import io.kay.internal.route.EncodedMessage;
@@ -28,6 +29,7 @@ import io.kay.internal.route.KeyedRecipient;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Operation;
 import io.kay.internal.route.Outbox;
+import io.kay.internal.route.PendingOutboxes;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.internal.route.Routing;
@@ -46,8 +48,9 @@ import io.kay.message.TraceContext;
  * }                                                         // publish, then acknowledge
  * </pre>
  *
- * <p>Each thread always uses the same one of a few outboxes, which keeps its messages in order. What
- * a sender waits for is up to the {@link Durability} of the system. Any thread.
+ * <p>Each thread has one of a few outboxes. But if another has an open block for the same partition, the thread writes
+ * there. So a message follows all whose send has returned, on whatever thread. What a sender waits for is up to the
+ * {@link Durability} of the system. Any thread.
  */
 public final class Ingress {
 
@@ -62,6 +65,9 @@ public final class Ingress {
     private final Overload overload;
     private final Routing routing;
     private final Registry registry;
+    private final PendingOutboxes pending;
+    /** The lanes below this one have open blocks. The others are published at once. */
+    private final int userLanes;
     private final LifeCycle lifeCycle;
     private final IngressExecution execution;
     private final Scheduler workers;
@@ -104,6 +110,9 @@ public final class Ingress {
         for (int i = 0; i <= count; i++) {
             outboxes[i] = new IngressOutbox(routing, i, execution);
         }
+        this.userLanes = registry.mailboxes().size();
+        this.pending = registry.pending();
+        pending.publishBy(this::publishOpen);
     }
 
     /** As {@link io.kay.internal.link.DomainEndpoint#otherBuilds}. */
@@ -196,7 +205,7 @@ public final class Ingress {
             backpressure.awaitAnswers(to, type);
         }
         backpressure.awaitRoom(to, type);
-        return admit(policy, outbox(policy), to, type);
+        return admit(policy, behindEarlier(policy, to, type), to, type);
     }
 
     /** Waits or throws as a question would while too many answers of its type are awaited, for one that needs no inbox. */
@@ -258,6 +267,45 @@ public final class Ingress {
                 : outboxOf(execution.sender());
     }
 
+    /** The outbox in which a message to a lane follows all whose send has returned. */
+    private IngressOutbox behindEarlier(Policy policy, int lane) {
+        long open = lane < userLanes && !holding ? pending.open(lane) : 0;
+        if (open == 0) {
+            return outbox(policy);
+        }
+        long others = open & (open - 1);
+        if (others != 0) {
+            publishOpen(lane, others);
+        }
+        return outboxes[Long.numberOfTrailingZeros(open)];
+    }
+
+    /** The same for any address. Nothing precedes a birth without a key. */
+    private IngressOutbox behindEarlier(Policy policy, long to, MessageType type) {
+        int lane = registry.lane(to, type);
+        if (lane != registry.lanes() || type.codec().kind() == MessageCodec.Kind.SPAWNING) {
+            return behindEarlier(policy, lane);
+        }
+        IngressOutbox own = outbox(policy);
+        for (RegisteredType<?> recipient : registry.types(to)) {
+            for (Mailbox mailbox : recipient.mailboxes()) {
+                publishOthers(mailbox.lane(), own);
+            }
+        }
+        return own;
+    }
+
+    /** Precedes a write to a lane that must take place in a certain outbox. The caller holds no lock. */
+    void publishOthers(int lane, IngressOutbox own) {
+        if (lane < userLanes) {
+            publishOpen(lane, pending.open(lane) & ~own.bit());
+        }
+    }
+
+    private void publishOpen(int lane, long open) {
+        publish(registry.mailbox(lane), open, true);
+    }
+
     private IngressOutbox outboxOf(long sender) {
         return outboxes[(int) (sender & (outboxes.length - 2))];
     }
@@ -297,7 +345,8 @@ public final class Ingress {
             return;
         }
         int lane = registry.lane(to, type);
-        IngressOutbox shared = outbox(Policy.USER);
+        IngressOutbox shared =
+                lane == registry.lanes() ? behindEarlier(Policy.USER, to, type) : behindEarlier(Policy.USER, lane);
         shared.lock.lock();
         try {
             admitPlain(shared, lane, to, type);
@@ -321,7 +370,7 @@ public final class Ingress {
             submit(Policy.USER, encode(Envelope.MESSAGE, key, type, message));
             return;
         }
-        IngressOutbox shared = outbox(Policy.USER);
+        IngressOutbox shared = behindEarlier(Policy.USER, lane);
         shared.lock.lock();
         try {
             admitPlain(shared, lane, key.to(), type);
@@ -338,13 +387,12 @@ public final class Ingress {
     public void sendByKey(MessageType birthType, Object birth, MessageType type, Object message) {
         KeyedRecipient key = registry.spawned(birthType).keyOf(birth);
         int lane = registry.lane(key.to(), type);
-        if (birthType.essential() != type.essential() || !isPlainByKey(lane, key, birthType, birth)
-                || !isPlainByKey(lane, key, type, message)) {
+        if (!isPlainByKey(lane, key, birthType, birth) || !isPlainByKey(lane, key, type, message)) {
             submit(Policy.USER, encode(Envelope.SPAWN, key, birthType, birth),
                     encode(Envelope.MESSAGE, key.afterBirth(), type, message));
             return;
         }
-        IngressOutbox shared = outbox(Policy.USER);
+        IngressOutbox shared = behindEarlier(Policy.USER, lane);
         shared.lock.lock();
         try {
             admitPlain(shared, lane, key.to(), type);
@@ -409,7 +457,7 @@ public final class Ingress {
 
     /** The same in order with the user messages, or with the essential ones. */
     public void post(Mailbox to, boolean essential, Operation operation) {
-        try (Entry entry = admit(Policy.RESULT)) {
+        try (Entry entry = admit(Policy.RESULT, behindEarlier(Policy.RESULT, to.lane()))) {
             entry.outbox().operation(to, essential, operation);
         } catch (ActorSystemStoppedException e) {
             operation.abandon(e);
@@ -429,6 +477,11 @@ public final class Ingress {
     /** As {@link Acknowledgements#together}. */
     public void together(Runnable sending) {
         acknowledgements.together(sending);
+    }
+
+    /** Within {@link #together}: waits until other domains have what the calling thread has sent to them so far. */
+    public void awaitPeersOfBatch() {
+        acknowledgements.awaitPeers();
     }
 
     /** Whether this thread is within {@link #together}. */

@@ -54,6 +54,8 @@ final class IngressOutbox implements Outbox.Publisher {
 
     /** {@link Outbox#uses} when everything was last published. */
     private int publishedUses;
+    /** By lane, whether {@link PendingOutboxes#open(int)} has the bit of this outbox. */
+    private final boolean[] isOpen;
 
     private record HeldBlock(int lane, Block block) {}
 
@@ -62,6 +64,7 @@ final class IngressOutbox implements Outbox.Publisher {
         this.registry = routing.registry();
         this.number = number;
         this.userLanes = registry.mailboxes().size();
+        this.isOpen = new boolean[userLanes];
         this.waiting = registry.pending();
         this.time = execution;
         this.probe = execution.probe(routing);
@@ -108,7 +111,13 @@ final class IngressOutbox implements Outbox.Publisher {
     void announce(int lane) {
         if (lane >= userLanes) {
             publishUnlessHeld(lane);
-        } else if (held == null && !waiting.contains(lane, number)) {
+            return;
+        }
+        if (held == null && !isOpen[lane]) {
+            isOpen[lane] = true;
+            waiting.open(lane, number, true);
+        }
+        if (held == null && !waiting.contains(lane, number)) {
             if (isFilling(lane)) {
                 publish(lane); // the owner knows of the block and asks for it
             } else {
@@ -145,9 +154,32 @@ final class IngressOutbox implements Outbox.Publisher {
             held.add(new HeldBlock(lane, block));
         } else if (block != null) {
             long since = block.filledSince();
+            date(lane, block);
             outbox.shelf().publishCopy(block, registry.inbox(lane));
             schedule(lane, since);
         }
+        if (lane < userLanes && isOpen[lane]) {
+            isOpen[lane] = false;
+            waiting.open(lane, number, false);
+        }
+    }
+
+    /** A call reads an inbox up to the first block that was opened later than it. So none may hide an earlier one. */
+    private void date(int lane, Block block) {
+        if (lane >= userLanes) {
+            return;
+        }
+        if ((waiting.open(lane) & ~bit()) != 0) {
+            block.opened(Block.UNKNOWN);
+        }
+        if (registry.mailbox(lane).sends().areRecorded()) { // only handlers that call need it
+            block.published(time.sequence());
+        }
+    }
+
+    /** Stands for it in {@link PendingOutboxes}. */
+    long bit() {
+        return 1L << number;
     }
 
     /** Publishes a block of a {@link SendBatch}, after the messages that wait for the same partition. */
@@ -163,6 +195,7 @@ final class IngressOutbox implements Outbox.Publisher {
         } else if (held != null) {
             held.add(new HeldBlock(lane, batch));
         } else { // no copy: its writer does not fence after each message
+            date(lane, batch);
             outbox.shelf().publish(batch, registry.inbox(lane));
             schedule(lane, now);
         }
@@ -190,6 +223,11 @@ final class IngressOutbox implements Outbox.Publisher {
     @Override
     public long now() {
         return time.nanoTime();
+    }
+
+    @Override
+    public long sequence(long now) {
+        return time.sequence(now);
     }
 
     @Override

@@ -78,6 +78,7 @@ public final class SendBatch implements AutoCloseable {
         } catch (OutOfMemoryError e) {
             throw ingress.notSent(e);
         }
+        block.opened(ingress.time().sequence());
         blocks[lane] = block;
         open[openCount++] = lane;
         return block;
@@ -86,6 +87,9 @@ public final class SendBatch implements AutoCloseable {
     private void publish() {
         if (openCount == 0) {
             return;
+        }
+        for (int i = 0; i < openCount; i++) {
+            ingress.publishOthers(open[i], outbox);
         }
         try (Entry _ = ingress.admit(Policy.USER, outbox)) {
             while (openCount > 0) {

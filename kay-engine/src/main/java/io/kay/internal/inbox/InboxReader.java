@@ -238,6 +238,12 @@ public final class InboxReader {
         return oldest == null ? 0 : oldest.filledSince();
     }
 
+    /** Whether the next unread message may have been sent before a sequence number. Owner only. */
+    public boolean beginsBefore(long sequence) {
+        Block next = current != null ? current : first.isEmpty() ? inbox.peek() : first.peek();
+        return next != null && next.opened() <= sequence;
+    }
+
     /** The earlier of two results of {@link #oldest}. */
     public static long earlier(long one, long other) {
         return one == 0 || (other != 0 && other - one < 0) ? other : one;

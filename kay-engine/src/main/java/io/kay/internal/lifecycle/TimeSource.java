@@ -8,6 +8,19 @@ public interface TimeSource {
     /** As {@link System#nanoTime()}. */
     long nanoTime();
 
+    /**
+     * A number by which events can be put in order, for one at a time that was just read. It is that time, unless the
+     * clock stands still between events. The machines of a cluster agree only on its pace.
+     */
+    default long sequence(long nanoTime) {
+        return nanoTime;
+    }
+
+    /** The {@linkplain #sequence(long) sequence number} of this moment. */
+    default long sequence() {
+        return sequence(nanoTime());
+    }
+
     /** The time of day. */
     Instant now();
 

@@ -71,6 +71,8 @@ public final class InstanceStore implements Rows {
     private @Nullable StoreChanges changes;
     /** Null unless answers wait for commits. */
     private @Nullable RecentRows recent;
+    /** Null unless a query reads the rows as they were. */
+    private @Nullable Observer observer;
     private final List<UnreadRows> readers = new ArrayList<>();
     private int count;
     private long deaths;
@@ -80,6 +82,17 @@ public final class InstanceStore implements Rows {
     private int freedCount;
     /** A sum of what was read only to prefetch it. Without it the JIT would leave the reads out. */
     @SuppressWarnings("UnusedVariable") private long prefetched;
+
+    /** Learns of changes while the rows still are as before. */
+    public interface Observer {
+        /** The instance in a row is about to change or die. */
+        void changes(int row);
+
+        void isBorn(int row);
+
+        /** A broadcast is about to change consecutive rows. */
+        void changes(int first, int number);
+    }
 
     /**
      * An empty store.
@@ -149,6 +162,11 @@ public final class InstanceStore implements Rows {
     /** Has each row shown to a reader before it is {@linkplain #remove removed}. */
     public void beforeRemoval(IntConsumer reader) {
         beforeRemoval = beforeRemoval == null ? reader : beforeRemoval.andThen(reader);
+    }
+
+    /** Replaces the observer. Between two batches of messages. */
+    public void observe(@Nullable Observer next) {
+        observer = next;
     }
 
     /** The present rows, kept up to date until {@link #endReading}. */
@@ -257,6 +275,13 @@ public final class InstanceStore implements Rows {
 
     /** As {@link #touch}, for a batch that is {@linkplain #countWrite counted} as a whole. */
     public void touchInBatch(int row) {
+        if (observer != null) {
+            observer.changes(row);
+        }
+        touchUnobserved(row);
+    }
+
+    private void touchUnobserved(int row) {
         noteRecent(row);
         if (!rows.isOpen(row)) {
             touchUnmarked(row);
@@ -294,6 +319,9 @@ public final class InstanceStore implements Rows {
      * @return how many of them may be written, at least 1
      */
     public int touchOnly(int first, int number) {
+        if (observer != null) {
+            observer.changes(first, number);
+        }
         countWrite();
         if (recent != null) {
             recent.addAll();
@@ -367,7 +395,7 @@ public final class InstanceStore implements Rows {
                 found[i] = verified(chunk, found[i], ids[i]);
                 signs |= found[i];
             }
-            return signs >= 0 && rows.isOpen(found[0]);
+            return signs >= 0 && rows.isOpen(found[0]) && observer == null;
         }
         for (int i = 0; i < number; i++) {
             found[i] = found[i] < 0 ? NONE : verified(rows.chunk(found[i]), found[i], ids[i]);
@@ -455,11 +483,17 @@ public final class InstanceStore implements Rows {
         slots.set(localSlot(id), row + 1);
         count = row + 1;
         indexes.markBorn(row);
+        if (observer != null) {
+            observer.isBorn(row);
+        }
         return row;
     }
 
     /** Removes the instance in a row. If that is not the last row, the last row takes its place. */
     public void remove(int row) {
+        if (observer != null) {
+            observer.changes(row);
+        }
         if (beforeRemoval != null) {
             beforeRemoval.accept(row);
         }
@@ -502,7 +536,7 @@ public final class InstanceStore implements Rows {
             readers.get(i).replace(row, last);
         }
         if (row != last) {
-            touch(row); // also for an instance that moves here with a change that is not committed
+            touchUnobserved(row); // also for an instance that moves here with a change that is not committed
             copy(rows.chunk(last), offset(last), rows.chunk(row), offset(row));
             slots.set(localSlot(id(row)), row + 1);
             alarms.include(row);

@@ -89,7 +89,7 @@ public final class Envelope {
 
     /** Flag: the answer needs no further commit. It means nothing in another process. */
     private static final byte CLEARED = 64;
-    /** The same bit in a {@link #MESSAGE}: a timer has sent it to a key. */
+    /** The same bit in a {@link #MESSAGE}: a timer has sent it to one instance. */
     private static final byte FROM_TIMER = CLEARED;
     /** Flag: kay itself retries the parked message, so it must not be handled if a later call has overtaken it. */
     private static final byte GUARDED = (byte) 128;
@@ -310,12 +310,12 @@ public final class Envelope {
         block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | CLEARED));
     }
 
-    /** Whether a timer has sent a message to a key. Such a timer outlives the instance, and its message is then void. */
+    /** Whether a timer has sent a message to one instance. If that has died meanwhile, the message is void. */
     public static boolean isFromTimer(Block block, int offset) {
         return kind(block, offset) == MESSAGE && (block.getByte(offset + FLAGS) & FROM_TIMER) != 0;
     }
 
-    /** Marks a {@link #MESSAGE} that a timer sends to a key. */
+    /** Marks a {@link #MESSAGE} that a timer sends to one instance. */
     public static void markFromTimer(Block block, int offset) {
         block.putByte(offset + FLAGS, (byte) (block.getByte(offset + FLAGS) | FROM_TIMER));
     }

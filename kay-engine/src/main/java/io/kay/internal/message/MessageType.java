@@ -28,6 +28,12 @@ public record MessageType(short tag, MessageCodec<?> codec, boolean essential, i
                 codec.requestIdName() != null);
     }
 
+    /** The same type, for a birth that takes the lane of the message that is sent with it. */
+    public MessageType inLaneOf(MessageType follower) {
+        return essential == follower.essential ? this
+                : new MessageType(tag, codec, follower.essential, size, runsUserCode, hasBounds, hasRequestId);
+    }
+
     /** Refuses a message that is about to be sent with an empty request id. One that is stored is still delivered. */
     public void requireRequestId(Object message) {
         if (hasRequestId && size == MessageCodec.VARIABLE && "".equals(untyped().requestId(message))) {

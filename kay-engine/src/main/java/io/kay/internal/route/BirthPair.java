@@ -2,11 +2,13 @@ package io.kay.internal.route;
 
 import io.kay.Id;
 import io.kay.internal.message.Envelope;
+import io.kay.internal.message.MessageType;
+import io.kay.internal.message.MessageTypes;
 import io.kay.message.Block;
 
 /**
  * A birth and the message or question that was sent with it, its follower. They lie next to each other in one block, and
- * their partition handles them in one step.
+ * their partition handles them in one step. So the birth is essential if its follower is, and only then.
  *
  * <pre>
  * | SPAWN | birth | key | MESSAGE or QUESTION, to {@link KeyedRecipient#afterBirth} | follower | key |
@@ -38,6 +40,11 @@ public final class BirthPair {
     public static boolean isAsked(Block block, int offset) {
         return isAt(block, offset)
                 && Envelope.kind(block, offset + Envelope.length(block, offset)) == Envelope.QUESTION;
+    }
+
+    /** The type that decides the lane of the message at an offset: that of its follower, if it has one. */
+    public static MessageType laneType(MessageTypes messages, Block block, int offset) {
+        return messages.of(Envelope.tag(block, isAt(block, offset) ? offset + Envelope.length(block, offset) : offset));
     }
 
     /** The bytes of the message at an offset, and of its follower if it has one. */

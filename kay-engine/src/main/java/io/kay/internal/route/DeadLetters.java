@@ -20,12 +20,11 @@ import io.kay.message.Block;
 public final class DeadLetters {
 
     /** Replaces the name of the actor type, for ids that never belonged to an actor type of this system. */
-    static final String NOBODY = "nobody";
+    public static final String NOBODY = "nobody";
 
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetter.class);
 
     private final List<Consumer<? super DeadLetter>> observers;
-    private final boolean hasListener;
     private final LongAdder toNobody = new LongAdder();
     private final DeadLetterSamples samples;
     /** Null in a system without partitions. Set before the first message is sent, which publishes it. */
@@ -37,18 +36,9 @@ public final class DeadLetters {
         void fail(long recipient, EncodedMessage message);
     }
 
-    /** An observer of kay's own, which only shows dead letters. Unlike a listener, it does not take care of them. */
-    public interface Onlooker extends Consumer<DeadLetter> {}
-
     public DeadLetters(List<Consumer<? super DeadLetter>> observers, DeadLetterSamples samples) {
         this.observers = List.copyOf(observers);
-        this.hasListener = observers.stream().anyMatch(observer -> !(observer instanceof Onlooker));
         this.samples = samples;
-    }
-
-    /** Whether the application takes its dead letters, so that a message to a missing key need not be parked. */
-    public boolean hasListener() {
-        return hasListener;
     }
 
     public DeadLetterSamples samples() {

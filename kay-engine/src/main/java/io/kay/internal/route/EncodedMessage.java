@@ -120,6 +120,12 @@ public sealed class EncodedMessage {
         return new EncodedMessage(type, bytes, original);
     }
 
+    /** The same birth, for the lane of its follower; see {@link BirthPair}. */
+    public EncodedMessage inLaneOf(MessageType follower) {
+        return type.essential() == follower.essential() ? this
+                : new EncodedMessage(type.inLaneOf(follower), payload, original);
+    }
+
     /** The hash of the key behind the payload. */
     public long keyHash() {
         return KeySuffix.hash(MemorySegment.ofArray(payload), payload.length);

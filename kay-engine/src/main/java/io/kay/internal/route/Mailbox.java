@@ -29,6 +29,7 @@ public final class Mailbox {
     private final Inbox essential = new Inbox();
     private final TaskQueue tasks = new TaskQueue();
     private final Counters counters = new Counters();
+    private final RecentSends sends = new RecentSends();
     private final AtomicInteger scheduled = new AtomicInteger();
     /** When the oldest queued message was written, 0 if there is none. Opaque: shown to people only. */
     private final AtomicLong oldest = new AtomicLong();
@@ -78,6 +79,10 @@ public final class Mailbox {
 
     public TaskQueue tasks() {
         return tasks;
+    }
+
+    public RecentSends sends() {
+        return sends;
     }
 
     public Counters counters() {
@@ -214,7 +219,12 @@ public final class Mailbox {
 
     /** As {@link #hasWork}, while the partition reads no user messages. */
     public boolean hasUrgentWork() {
-        return !tasks.isEmpty() || !essential.isEmpty() || !pending.isEmpty(lane);
+        return hasTasksOrSenders() || !essential.isEmpty();
+    }
+
+    /** As {@link #hasWork}, while the partition reads no messages at all. */
+    public boolean hasTasksOrSenders() {
+        return !tasks.isEmpty() || !pending.isEmpty(lane);
     }
 
     @Override

@@ -72,7 +72,7 @@ public final class MisdirectedMessages {
 
     /** Fails the step, if any, that has sent such a message. A page that is gone is no mistake. */
     void tellStep(@Nullable Step step, long to, MessageType type) {
-        if (step != null && !deadLetters.hasListener() && reason(to) != Reason.GUEST) {
+        if (step != null && reason(to) != Reason.GUEST) {
             step.noteNoRecipient(DeadLetters.NOBODY, to, type.codec().type(), why(to, type));
         }
     }

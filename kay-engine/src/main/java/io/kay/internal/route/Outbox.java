@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.internal.inbox.BlockPool;
 import io.kay.internal.inbox.BlockShelf;
+import io.kay.internal.inbox.MessageVisitor;
 import io.kay.internal.memory.SlotRange;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.message.MessageCodec;
@@ -67,6 +68,9 @@ public final class Outbox {
 
         /** The time at which messages start to wait, for statistics only. */
         long now();
+
+        /** The {@link Block#opened} of a block that is filled since a time. */
+        long sequence(long now);
 
         /** Publishes the open block of a lane although the producer is not done. */
         void publishEarly(int lane);
@@ -186,8 +190,8 @@ public final class Outbox {
         put(Envelope.MESSAGE, registry.lane(to, message.type()), to, message, UNUSED, UNUSED);
     }
 
-    /** Sends the message of a timer to a key; see {@link Envelope#isFromTimer}. */
-    public void sendTimedToKey(long to, EncodedMessage message) {
+    /** Sends the message of a timer to one instance; see {@link Envelope#isFromTimer}. */
+    public void sendFromTimer(long to, EncodedMessage message) {
         int lane = registry.lane(to, message.type());
         int end = write(lane, Envelope.MESSAGE, to, UNUSED, UNUSED, message);
         Envelope.markFromTimer(block(lane), block(lane).end());
@@ -256,7 +260,7 @@ public final class Outbox {
     /** Spawns an instance unless one has its key. Returns the recipient of the follower, which the caller sends next. */
     public long spawnBefore(EncodedMessage birth, KeyedRecipient key, EncodedMessage follower) {
         reservePair(registry.lane(key.to(), follower.type()), BirthPair.bytes(birth, follower));
-        spawn(birth, Envelope.SPAWN, UNUSED);
+        spawn(birth.inLaneOf(follower.type()), Envelope.SPAWN, UNUSED);
         return key.afterBirth().to();
     }
 
@@ -268,7 +272,7 @@ public final class Outbox {
         complete(lane, block, key.write(type, message, block, block.end()), Envelope.MESSAGE, key.to(), type);
     }
 
-    /** Sends a {@link BirthPair} whose two messages take one lane. If either cannot be written, neither is sent. */
+    /** Sends a {@link BirthPair}. If either cannot be written, neither is sent. */
     public void sendByKey(int lane, KeyedRecipient key, MessageType birthType, Object birth, MessageType type,
             Object message) {
         Block block = room(lane, key.bound(birthType, birth) + key.bound(type, message));
@@ -319,8 +323,7 @@ public final class Outbox {
         if (firstUse != null) {
             int birthBytes = Envelope.size(Envelope.SPAWN) + firstUse.size() + KeySuffix.OF_NUMBER;
             reservePair(lane, birthBytes + bytes);
-            int birthLane = registry.lane(to, firstUse);
-            Block block = room(birthLane, birthBytes);
+            Block block = room(lane, birthBytes);
             long id = registry.isHere(to) ? free.of(recipient, hash).next() : to;
             int at = block.end() + Envelope.size(Envelope.SPAWN);
             if (firstUse.size() == Long.BYTES) {
@@ -328,7 +331,7 @@ public final class Outbox {
             } else {
                 block.putInt(at, (int) key);
             }
-            complete(birthLane, block, KeySuffix.write(block, at + firstUse.size(), key, hash), Envelope.SPAWN, id,
+            complete(lane, block, KeySuffix.write(block, at + firstUse.size(), key, hash), Envelope.SPAWN, id,
                     firstUse);
             to = KeyedRecipient.marked(to);
         }
@@ -563,6 +566,7 @@ public final class Outbox {
             }
             block = blocks.acquire(bytes);
             block.fill(publisher.now());
+            block.opened(publisher.sequence(block.filledSince()));
             block.moment(moment);
             block.origin(origin);
             block.trace(trace);
@@ -628,6 +632,17 @@ public final class Outbox {
             Block block = open[touched[i]];
             if (block != null && written[touched[i]] == epoch) {
                 savepoint().truncate(touched[i], block, withdrawn);
+            }
+        }
+    }
+
+    /** Shows all that was written since {@link #beginSavepoint}. */
+    public void walkSavepoint(MessageVisitor visitor) {
+        savepoint().walkHeld(visitor);
+        for (int i = 0; i < touchedCount; i++) {
+            Block block = open[touched[i]];
+            if (block != null && written[touched[i]] == epoch) {
+                savepoint().walk(touched[i], block, visitor);
             }
         }
     }

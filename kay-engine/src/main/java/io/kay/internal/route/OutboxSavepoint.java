@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.inbox.MessageVisitor;
 import io.kay.internal.message.Envelope;
 import io.kay.message.Block;
 
@@ -64,6 +65,21 @@ public final class OutboxSavepoint {
             bytes += each.block.end() - each.end;
         }
         return bytes;
+    }
+
+    void walkHeld(MessageVisitor visitor) {
+        held.forEach(each -> walk(each.block, each.end, visitor));
+    }
+
+    void walk(int lane, Block block, MessageVisitor visitor) {
+        walk(block, ends[lane], visitor);
+    }
+
+    private static void walk(Block block, int from, MessageVisitor visitor) {
+        int at = from;
+        while (at < block.end() && visitor.visit(block, at)) {
+            at += Envelope.length(block, at);
+        }
     }
 
     void truncateHeld(Withdrawn withdrawn) {

@@ -61,6 +61,7 @@ public final class Registry {
     private final int firstAway;
     private final int lanes;
     private final PendingOutboxes pending;
+    private final TimeSource time;
     /** By lane, so that senders need not read from a partition, which its owner writes to constantly. */
     private final Inbox[] inboxes;
     private final MessageFinder finder;
@@ -101,6 +102,7 @@ public final class Registry {
                 .mapToInt(type -> numbers.partitions(type.name(),
                         type.partitions() > 0 ? type.partitions() : partitions))
                 .toArray();
+        this.time = time;
         pending = new PendingOutboxes(Arrays.stream(counts).sum());
         byNumber = new RegisteredType<?>[Id.MAX_TYPE + 1][0];
         for (int i = 0; i < counts.length; i++) {
@@ -242,6 +244,10 @@ public final class Registry {
         return mailboxes.stream().mapToLong(mailbox -> mailbox.counters().storeBytes()).sum();
     }
 
+    public TimeSource time() {
+        return time;
+    }
+
     /** The external outboxes that hold messages, by partition. */
     public PendingOutboxes pending() {
         return pending;
@@ -266,7 +272,7 @@ public final class Registry {
         return lane >= mailboxes.size();
     }
 
-    int essentialLane(Mailbox mailbox) {
+    public int essentialLane(Mailbox mailbox) {
         return mailbox.lane() + mailboxes.size();
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.AskTimeoutException;
 import io.kay.DomainLostException;
+import io.kay.Id;
 import io.kay.KayException;
 import io.kay.NoSuchInstanceException;
 import io.kay.PanickedException;
@@ -20,6 +21,7 @@ import io.kay.internal.guard.StoredName;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.message.MessageType;
 import io.kay.internal.reply.FailureSummary;
+import io.kay.internal.route.DeadLetters;
 import io.kay.internal.route.EncodedMessage;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Operation;
@@ -296,8 +298,10 @@ final class DomainStep implements Step {
 
     @Override
     public void noteNoRecipient(String type, long to, Class<?> sent, String why) {
-        noteFailure(FailureSummary.failure(sent.getSimpleName() + " has found nobody: " + why
-                + ". If such messages may be lost, take them with a DeadLetterListener bean (builder: deadLetters)",
+        noteFailure(FailureSummary.failure(sent.getSimpleName() + " was not delivered: " + why
+                + (to == Id.none().bits() && !type.equals(DeadLetters.NOBODY)
+                        ? ". If such messages may be lost, annotate " + type + " with @DropsDeadLetters"
+                        : ""),
                 host.time().now().toEpochMilli(), type, to, StoredName.of(sent), new NoSuchInstanceException(why)));
     }
 

@@ -198,7 +198,7 @@ public final class DueTimers {
         int start = block.end();
         int length = Envelope.size(kind) + payload;
         Envelope.write(block, start, length, rows.tag(row), kind, to, rows.number(row), 0);
-        if (KeySuffix.isNamedBy(to)) {
+        if (kind == Envelope.MESSAGE && Id.slot(to) != Id.ALL_SLOTS) {
             Envelope.markFromTimer(block, start);
         }
         rows.copyMessage(row, payload, block, start + Envelope.size(kind));
@@ -223,8 +223,8 @@ public final class DueTimers {
         }
         if (room && endsWithRecipient(repeat, to)) {
             outbox.sendTimed(to, message, timer.number());
-        } else if (room && KeySuffix.isNamedBy(to)) {
-            outbox.sendTimedToKey(to, message);
+        } else if (room && Id.slot(to) != Id.ALL_SLOTS) {
+            outbox.sendFromTimer(to, message);
         } else if (room) {
             outbox.send(to, message);
         }

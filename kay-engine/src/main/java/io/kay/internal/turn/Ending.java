@@ -65,12 +65,10 @@ public enum Ending {
         MESSAGE,
         /** A question that was only sent, so that nobody hears a refusal. */
         SENT_QUESTION,
-        /** A question that was only sent, and has a request id under which a repetition finds a refusal. */
-        SENT_REQUEST,
-        /** A birth by {@code spawn}. It cannot be parked, as its id is in use already. */
+        /** A birth without a key. Its id is in use already, and a retry from the parking gets another. */
         BIRTH,
-        /** A birth by {@code send(birth, message)}. Both are parked together. */
-        BIRTH_WITH_MESSAGE,
+        /** A birth with a key. It is parked together with the message that was sent with it, if any. */
+        KEYED_BIRTH,
         ALARM,
         THEN_SEND,
         /** The function of {@code orElseSend}. It has no message that could be retried. */
@@ -143,10 +141,8 @@ public enum Ending {
         Ending kept = policy == Policy.KEEP_ORDER ? HELD : PARKED;
         return switch (subject) {
             case ASKED -> thrown.refuses() ? REFUSED : FAILED;
-            case MESSAGE, SENT_QUESTION, BIRTH_WITH_MESSAGE -> kept;
-            case SENT_REQUEST ->
-                thrown == Thrown.REFUSAL || thrown == Thrown.LIMIT ? withoutUndo(subject, route, thrown) : kept;
-            case BIRTH -> thrown.refuses() ? REFUSED : HELD;
+            case MESSAGE, SENT_QUESTION, KEYED_BIRTH -> kept;
+            case BIRTH -> thrown.refuses() ? PARKED : HELD;
             case ALARM -> POSTPONED;
             case THEN_SEND -> FAILED;
             case OR_ELSE_SEND -> HELD;
@@ -158,9 +154,9 @@ public enum Ending {
             return PANICKED;
         }
         return switch (subject) {
-            case ASKED, BIRTH, BIRTH_WITH_MESSAGE -> REFUSED;
+            case ASKED, BIRTH, KEYED_BIRTH -> REFUSED;
             case MESSAGE -> thrown.breaksRule() ? DEAD_LETTER : PANICKED;
-            case SENT_QUESTION, SENT_REQUEST -> thrown.breaksRule() && route != Route.BROADCAST ? DEAD_LETTER : REFUSED;
+            case SENT_QUESTION -> thrown.breaksRule() && route != Route.BROADCAST ? DEAD_LETTER : REFUSED;
             case ALARM -> thrown == Thrown.GUARDED_DEATH ? POSTPONED : PANICKED;
             case THEN_SEND, OR_ELSE_SEND -> PANICKED;
         };

@@ -12,6 +12,20 @@ public interface Parking {
     /** That of a system which parks nothing. */
     Parking NONE = (_, _, _, _, _, _) -> false;
 
+    /** Why a message has not reached a handler. */
+    enum Miss {
+        DEAD_ID, MISSING_KEY, TAKEN_KEY;
+
+        /** Completes a sentence. */
+        public String describe(String type) {
+            return switch (this) {
+                case DEAD_ID -> "the " + type + " with its id is dead";
+                case MISSING_KEY -> "no " + type + " has its key";
+                case TAKEN_KEY -> "another " + type + " has its key";
+            };
+        }
+    }
+
     /**
      * Parks a message, and logs that. Call it in the turn that has read the message, after the failed call is undone and
      * before the next safepoint: it sends through the turn's outbox, so each cut finds the message in one place. Never
@@ -63,12 +77,12 @@ public interface Parking {
     }
 
     /**
-     * Parks the message at an offset, which has found no instance.
+     * Parks the message at an offset, which has not reached a handler.
      *
-     * @return false if this system parks nothing
+     * @return false if this system parks nothing. For a message to a dead id also without commits, or without room
      * @throws io.kay.NoSuchInstanceException if it cannot be parked, so that a panic keeps it
      */
-    default boolean parkUndelivered(TurnState turn, Block block, int offset) {
+    default boolean parkUndelivered(TurnState turn, Miss miss, Block block, int offset) {
         return false;
     }
 

@@ -28,6 +28,9 @@ public interface Runner {
     /** Publishes what the turn has sent so far, or has it wait for the end of a call that can be undone. */
     void publishSent();
 
+    /** The partition of the turn has begun to {@linkplain Mailbox#sends record what it sends}. */
+    void recordSends(Mailbox sender);
+
     /** The world of the handlers. */
     World world();
 

@@ -15,6 +15,9 @@ public interface TransactionLocks {
     /** Whether the partition is to read no user messages until transactions have ended. */
     boolean blocksInbox();
 
+    /** Whether the calls of sent messages wait for the next blocks of the inbox, which are then read although it is blocked. */
+    boolean awaitsFewMessages();
+
     /** Whether handlers may call, and so must run one at a time. */
     boolean isCalling();
 
@@ -27,6 +30,9 @@ public interface TransactionLocks {
     int unlocked(int first, int count);
 
     boolean isLocked(int row);
+
+    /** Whether a transaction holds the lock of a row. Otherwise a row is locked only for the jobs that wait there. */
+    boolean isHeld(int row);
 
     /** Whether the entry at an offset must wait for a lock. An essential question is tried first, as it may change nothing. */
     boolean mustWait(Block block, int offset, boolean essential);

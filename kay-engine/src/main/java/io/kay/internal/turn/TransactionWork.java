@@ -43,6 +43,14 @@ public interface TransactionWork {
         return false;
     }
 
+    /**
+     * Whether read views keep the partition from beginning the next block or broadcast. If they do not, it keeps for them
+     * what the rows were, before it changes any. It is scheduled when they let it go.
+     */
+    default boolean isHeldByViews() {
+        return false;
+    }
+
     /** The watermark of the turn is known. */
     default void endTurn() {}
 

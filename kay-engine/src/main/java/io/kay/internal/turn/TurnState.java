@@ -86,7 +86,7 @@ public final class TurnState {
     @Nullable TransactionHooks transactions;
     private @Nullable TransactionLocks locks;
     private @Nullable WaitingRetries retries;
-    /** When a transaction has last changed one of its instances, in nanoseconds. At first, decades ago. */
+    /** When a transaction has last changed one of its instances, as a sequence number. At first, decades ago. */
     private long changedByTransaction;
 
     public TurnState(Mailbox mailbox, InstanceStore store, Routing routing, TimeSource time, PartitionTime clock,
@@ -95,7 +95,7 @@ public final class TurnState {
         this.watermark = new CommitWatermark(gate, store);
         this.probe = new CallProbe(mailbox, routing, time);
         this.clock = clock;
-        this.changedByTransaction = time.nanoTime() - Long.MAX_VALUE / 8;
+        this.changedByTransaction = time.sequence() - Long.MAX_VALUE / 8;
         this.cause = new Cause(clock, mailbox.counters());
         this.mailbox = mailbox;
         this.type = mailbox.type();
@@ -291,7 +291,7 @@ public final class TurnState {
         return transactions != null;
     }
 
-    /** A transaction changes an instance at a time in nanoseconds, or may have done so up to then. */
+    /** A transaction changes an instance at a sequence number, or may have done so up to then. */
     public void transactionChanges(long now) {
         changedByTransaction = now;
     }

@@ -254,6 +254,11 @@ public class Worker implements Runnable, Runner {
     }
 
     @Override
+    public void recordSends(Mailbox sender) {
+        publisher.recordFor(sender);
+    }
+
+    @Override
     public World world() {
         return world;
     }
@@ -503,6 +508,7 @@ public class Worker implements Runnable, Runner {
     /** A turn begins. */
     public final void begun(Partition partition) {
         publisher.begin(now);
+        publisher.recordFor(partition.mailbox());
         progress.begin(partition.mailbox(), now);
     }
 

@@ -9,6 +9,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
+import io.kay.internal.query.access.Conjunction;
+import io.kay.internal.query.access.KeyConditions;
+import io.kay.internal.query.access.Route;
+import io.kay.internal.query.filter.Filters;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.transaction.rule.UniqueRule;
 import io.kay.query.Condition;

@@ -9,6 +9,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 import io.kay.index.Explanation;
+import io.kay.internal.query.access.FirstRows;
+import io.kay.internal.query.heap.HeapAccount;
+import io.kay.internal.query.heap.HeapBudget;
+import io.kay.internal.query.heap.HeapSize;
+import io.kay.internal.query.heap.Shortage;
+import io.kay.internal.query.pass.Attempt;
+import io.kay.internal.query.pass.QueryRun;
+import io.kay.internal.query.result.FoundRows;
+import io.kay.internal.query.result.Partial;
+import io.kay.internal.query.result.Plan;
+import io.kay.internal.query.result.TopSink;
 import io.kay.query.Condition;
 import io.kay.query.Condition.Comparison;
 import io.kay.query.Operator;

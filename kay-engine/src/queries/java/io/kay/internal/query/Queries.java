@@ -15,9 +15,23 @@ import io.kay.InspectionException;
 import io.kay.KayException;
 import io.kay.PanickedException;
 import io.kay.internal.link.DomainCalls;
-import io.kay.internal.query.HeapBudget.Lease;
+import io.kay.internal.query.heap.HeapAccount;
+import io.kay.internal.query.heap.HeapBudget.Lease;
+import io.kay.internal.query.heap.Shortage;
+import io.kay.internal.query.pass.Attempt;
+import io.kay.internal.query.pass.BackgroundScan;
+import io.kay.internal.query.pass.DomainRows;
+import io.kay.internal.query.pass.QueryHost;
+import io.kay.internal.query.pass.QueryProtocol;
+import io.kay.internal.query.pass.QueryRun;
+import io.kay.internal.query.pass.Sight;
+import io.kay.internal.query.pass.ValueBytes;
+import io.kay.internal.query.remote.FanOut;
+import io.kay.internal.query.remote.GuestViews;
+import io.kay.internal.query.result.Plan;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.transaction.DomainQueries;
+import io.kay.internal.transaction.ReadView;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
@@ -72,8 +86,10 @@ public final class Queries implements DomainCalls.Service, FanOut.Neighbour {
     public CompletableFuture<byte[]> answer(byte[] bytes) {
         List<?> request = ValueBytes.read(bytes);
         QueryProtocol.Terms terms = QueryProtocol.terms(request);
-        Sight sight = QueryProtocol.sight(request, host.time.nanoTime());
-        Lease ofView = sight.readsView() ? guests.use(sight.view()) : null;
+        Sight sight = QueryProtocol.sight(request, host.time.sequence());
+        Lease used = guests.use(sight.view());
+        // The heap of a cursor's page must return before its view ends.
+        Lease ofView = sight.readsView() && sight.cost() != ReadView.Cost.OF_CURSOR ? used : null;
         Lease ofAsker = ofView != null ? ofView : host.budget.find(terms.lease());
         Attempt attempt = new Attempt(ofAsker == null ? host.budget.open() : ofAsker, terms.serial());
         HeapAccount buffers = attempt.account();
@@ -127,7 +143,7 @@ public final class Queries implements DomainCalls.Service, FanOut.Neighbour {
                 near.forEach(rows -> rows.openView(sight, guest));
             }
             return fanOut.run(domains)
-                    .thenApply(part -> QueryProtocol.response(part, sight.report(host.time.nanoTime()), out));
+                    .thenApply(part -> QueryProtocol.response(part, sight.report(host.time.sequence()), out));
         } catch (InvalidQueryException e) {
             return CompletableFuture.failedFuture(otherVersion(type.schema(), e));
         }

@@ -2,6 +2,7 @@ package io.kay.internal.query;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.query.pass.DomainRows;
 import io.kay.query.QuerySource.Scope;
 
 /** Why a query does not do within a transaction what its author may expect. Each is logged once for a place. */

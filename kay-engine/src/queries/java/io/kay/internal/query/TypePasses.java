@@ -11,6 +11,18 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.internal.link.DomainCalls;
+import io.kay.internal.query.access.AccessPath;
+import io.kay.internal.query.access.IndexAdvice;
+import io.kay.internal.query.access.Lookups;
+import io.kay.internal.query.filter.Filters;
+import io.kay.internal.query.pass.Attempt;
+import io.kay.internal.query.pass.DomainRows;
+import io.kay.internal.query.pass.QueryHost;
+import io.kay.internal.query.pass.QueryProtocol;
+import io.kay.internal.query.pass.Sight;
+import io.kay.internal.query.remote.FanOut;
+import io.kay.internal.query.result.Partial;
+import io.kay.internal.query.result.Plan;
 import io.kay.internal.route.Registry;
 import io.kay.internal.transaction.rule.UniqueRule;
 
@@ -25,8 +37,8 @@ final class TypePasses {
     private final Filters filters;
     private final Lookups lookups;
     private final IndexAdvice advisor;
-    /** Whether transactions have changed the type during its last query. Volatile: a hint from one query to the next. */
-    volatile boolean meetsTransactions;
+    /** Whether the type has changed during its last query. Volatile: a hint from one query to the next. */
+    volatile boolean meetsChanges;
 
     TypePasses(DomainRows rows, DomainCalls calls, @Nullable ClaimLookup claims) {
         this.host = rows.host();

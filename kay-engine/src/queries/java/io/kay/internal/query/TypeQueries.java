@@ -2,6 +2,7 @@ package io.kay.internal.query;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -14,19 +15,34 @@ import io.kay.index.Explanation;
 import io.kay.internal.dispatch.plain.OpenTransaction;
 import io.kay.internal.dispatch.plain.OutsideCalls;
 import io.kay.internal.link.DomainCalls;
+import io.kay.internal.query.access.AccessPath;
+import io.kay.internal.query.access.KeyConditions;
+import io.kay.internal.query.filter.Filters;
+import io.kay.internal.query.heap.HeapBudget;
+import io.kay.internal.query.heap.HeapSize;
+import io.kay.internal.query.pass.BackgroundScan;
+import io.kay.internal.query.pass.DomainRows;
+import io.kay.internal.query.pass.QueryHost;
+import io.kay.internal.query.pass.QueryRun;
+import io.kay.internal.query.pass.Sight;
+import io.kay.internal.query.result.GroupSink;
+import io.kay.internal.query.result.Partial;
+import io.kay.internal.query.result.Plan;
+import io.kay.internal.query.result.TopSink;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.transaction.lambda.TransactionReads;
 import io.kay.internal.worker.WorkerMarks;
 import io.kay.query.Group;
 import io.kay.query.InvalidQueryException;
 import io.kay.query.Ordering;
+import io.kay.query.QueryCursor;
 import io.kay.query.QuerySchema;
 import io.kay.query.QuerySource;
 import io.kay.query.Row;
 import io.kay.stale.StaleReads;
 
 /** Turns the queries of one actor type into plans, and begins them, within a transaction or alone. Any thread. */
-final class TypeQueries implements QuerySource {
+public final class TypeQueries implements QuerySource {
 
     private final QueryHost host;
     private final RegisteredType<?> type;
@@ -35,6 +51,8 @@ final class TypeQueries implements QuerySource {
     private final DomainRows rows;
     private final TypePasses passes;
     private final Lockable.Finder lockables;
+    /** Null unless it reads the pages of one cursor. */
+    private final @Nullable CursorRead cursor;
 
     /** Makes the result of a query from passes over its instances. */
     interface Reading<T> {
@@ -43,6 +61,7 @@ final class TypeQueries implements QuerySource {
     }
 
     TypeQueries(Queries ofDomain, DomainCalls calls, @Nullable ClaimLookup claims, RegisteredType<?> type) {
+        this.cursor = null;
         this.ofDomain = ofDomain;
         this.host = ofDomain.host();
         this.type = type;
@@ -50,6 +69,27 @@ final class TypeQueries implements QuerySource {
         this.filters = rows.filters();
         this.passes = new TypePasses(rows, calls, claims);
         this.lockables = new Lockable.Finder(type.number(), filters, new KeyConditions(type, host.registry.homes()));
+    }
+
+    private TypeQueries(TypeQueries all, CursorRead cursor) {
+        this.ofDomain = all.ofDomain;
+        this.host = all.host;
+        this.type = all.type;
+        this.rows = all.rows;
+        this.filters = all.filters;
+        this.passes = all.passes;
+        this.lockables = all.lockables;
+        this.cursor = cursor;
+    }
+
+    @Override
+    public QuerySource forPagesOf(QueryCursor<?> pages, int domains) {
+        return new TypeQueries(this, new CursorRead(passes, domains, pages));
+    }
+
+    @Override
+    public void endPages() {
+        Objects.requireNonNull(cursor).close();
     }
 
     DomainRows rows() {
@@ -80,7 +120,7 @@ final class TypeQueries implements QuerySource {
         return passes;
     }
 
-    QueryHost host() {
+    public QueryHost host() {
         return host;
     }
 
@@ -152,16 +192,17 @@ final class TypeQueries implements QuerySource {
     }
 
     <T> CompletableFuture<T> startAlone(Scope scope, Reading<T> reading, String advice) {
-        return new QueryRun<>(host, type, scope.timeout(), reading.of(scope, new WholeRead(passes)), advice).start();
+        return new QueryRun<>(host, type, scope.timeout(),
+                reading.of(scope, cursor != null ? cursor : new WholeRead(passes)), advice).start();
     }
 
     /** The {@link WriteCounts} of the domains that can have matches. */
-    CompletableFuture<Object> writes(Scope scope) {
+    public CompletableFuture<Object> writes(Scope scope) {
         return ofDomain.writes.of(type.name(), reachedBy(scope));
     }
 
     /** Waits for all that a query waits for, such as earlier messages and their commit, and reads no row. */
-    CompletableFuture<?> catchUp(Scope scope) {
+    public CompletableFuture<?> catchUp(Scope scope) {
         return new QueryRun<>(host, type, scope.timeout(),
                 attempt -> passes.compile(attempt, counting(scope), AccessPath.SCAN, Sight.ANY.among(List.of()))
                         .run(reachedBy(scope)),

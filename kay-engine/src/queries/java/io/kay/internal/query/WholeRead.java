@@ -7,21 +7,33 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.query.access.AccessPath;
+import io.kay.internal.query.heap.Shortage;
+import io.kay.internal.query.pass.Attempt;
+import io.kay.internal.query.pass.QueryHost;
+import io.kay.internal.query.pass.QueryRun;
+import io.kay.internal.query.pass.Sight;
+import io.kay.internal.query.result.Partial;
+import io.kay.internal.query.result.Plan;
 import io.kay.internal.transaction.ReadView;
 
 /**
- * Runs the passes of one query so that they see each transaction whole or not at all, and all the same ones.
+ * Runs the passes of one query so that together they see a state that existed.
  *
- * <p>It first reads the present rows, and checks that no transaction has changed any of their partitions since it began.
- * If one has, it begins again with a {@link ReadView}: it opens that in all domains, then fixes it in all, and then reads.
- * One pass at a time; each begins after the one before it has ended, which orders the accesses.
+ * <p>It first reads the present rows, and checks that there was a moment at which all partitions were as it has read them.
+ * If there was none, it begins again with a {@link ReadView}. It opens that in all domains, which waits for the earlier
+ * messages. Then it holds the type's handlers in all, fixes the view in all, releases the handlers, and reads. So the view
+ * has the work that began before the hold, and misses all that begins after the release. Nothing that it has can depend on
+ * what it misses, not even through a caller outside. Within one process, the hold lasts microseconds.
+ *
+ * <p>One pass at a time; each begins after the one before it has ended, which orders the accesses.
  */
 final class WholeRead implements OrderedRead.Passes {
 
     private final TypePasses passes;
     private final QueryHost host;
     private boolean needsView;
-    private boolean needsLargeValues;
+    private ReadView.Cost cost = ReadView.Cost.SMALL_COPIES;
 
     private @Nullable Attempt current;
     /** That of the passes of the current attempt; null until one needs it. */
@@ -30,7 +42,7 @@ final class WholeRead implements OrderedRead.Passes {
     WholeRead(TypePasses passes) {
         this.passes = passes;
         this.host = passes.rows().host();
-        this.needsView = passes.meetsTransactions;
+        this.needsView = passes.meetsChanges;
     }
 
     @Override
@@ -63,10 +75,9 @@ final class WholeRead implements OrderedRead.Passes {
         });
     }
 
-    /** A walk reads one partition in each pass, and a cursor makes a query of each pass. */
+    /** A walk reads one partition in each pass. Its passes agree only through a {@link CursorRead}. */
     private boolean isLax(Plan plan) {
-        return plan.kind() == Plan.Kind.WALK || plan.scope().inspecting() || !plan.scope().staleness().isZero()
-                || !passes.rows().type().undoes();
+        return plan.kind() == Plan.Kind.WALK || plan.scope().inspecting() || !plan.scope().staleness().isZero();
     }
 
     /** Each instance that has one of the values for this query has it still, or has been changed since. */
@@ -78,30 +89,39 @@ final class WholeRead implements OrderedRead.Passes {
     private CompletableFuture<Partial> whole(Attempt attempt, Plan plan, AccessPath access, boolean everywhere,
             Function<Sight, CompletableFuture<Partial>> pass) {
         if (sight == null) {
-            Sight first = new Sight(Sight.Step.CHECK, attempt.lease.number, needsLargeValues, null,
-                    host.time.nanoTime());
+            Sight first = new Sight(Sight.Step.CHECK, attempt.lease.number, cost, null, host.time.sequence());
             sight = !needsView ? CompletableFuture.completedFuture(first)
-                    : establish(attempt, plan, access, everywhere ? first.among(List.of()) : first)
+                    : establish(passes, attempt, plan, access, everywhere ? first.among(List.of()) : first)
                             .thenApply(_ -> first.at(Sight.Step.READ));
         }
         return sight.thenCompose(seen -> pass.apply(seen).whenComplete((_, failure) -> learn(seen, failure)));
     }
 
-    private CompletableFuture<Partial> establish(Attempt attempt, Plan plan, AccessPath access, Sight view) {
+    /** Takes a view through its rounds, up to the reading. */
+    static CompletableFuture<Partial> establish(TypePasses passes, Attempt attempt, Plan plan, AccessPath access,
+            Sight view) {
         Plan nothing = new Plan(Plan.Kind.GROUPS, plan.scope(), List.of(), List.of(), List.of(), 0);
-        return passes.gather(attempt, nothing, access, view.at(Sight.Step.OPEN))
-                .thenCompose(_ -> passes.gather(attempt, nothing, access, view.at(Sight.Step.FIX)));
+        CompletableFuture<Partial> rounds = passes.gather(attempt, nothing, access, view.at(Sight.Step.OPEN));
+        for (Sight.Step next : List.of(Sight.Step.HOLD, Sight.Step.FIX, Sight.Step.RELEASE)) {
+            rounds = rounds.thenCompose(_ -> passes.gather(attempt, nothing, access, view.at(next)));
+        }
+        return rounds;
     }
 
     private void learn(Sight seen, @Nullable Throwable failure) {
-        boolean overtaken = failure != null && QueryRun.unwrapped(failure) instanceof Shortage lack && lack.isOfView();
-        if (overtaken) {
-            needsLargeValues = needsView;
+        Shortage lack = failure != null && QueryRun.unwrapped(failure) instanceof Shortage known ? known : null;
+        boolean overtaken = lack != null && lack.isOfView();
+        if (lack != null && overtaken) {
+            if (lack.kind == Shortage.Kind.OUTRUN) {
+                cost = ReadView.Cost.WAITING;
+            } else if (needsView && cost == ReadView.Cost.SMALL_COPIES) {
+                cost = ReadView.Cost.COPIES;
+            }
             needsView = true;
         }
         boolean met = overtaken || seen.overlap().exists();
-        if (passes.meetsTransactions != met) {
-            passes.meetsTransactions = met;
+        if (passes.meetsChanges != met) {
+            passes.meetsChanges = met;
         }
     }
 }

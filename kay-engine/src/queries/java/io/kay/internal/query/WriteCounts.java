@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.internal.link.DomainCalls;
 import io.kay.internal.memory.InstanceStore;
+import io.kay.internal.query.pass.QueryHost;
+import io.kay.internal.query.pass.ValueBytes;
 
 /**
  * Tells whether the instances of a type may have changed, by the {@linkplain InstanceStore#writes writes} that their

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import io.kay.Actors;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.engine.Engine;
+import io.kay.internal.query.pass.QueryHost;
 import io.kay.query.Query;
 import io.kay.query.QuerySource;
 

@@ -29,6 +29,7 @@ import io.kay.annotation.Spawn;
 import io.kay.engine.ActorSystemBuilder;
 import io.kay.fixtures.Jvm;
 import io.kay.fixtures.Slow;
+import io.kay.internal.query.pass.QueryHost;
 import io.kay.query.Query;
 import io.kay.query.QuerySource;
 

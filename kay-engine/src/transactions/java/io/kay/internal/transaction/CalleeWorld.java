@@ -59,6 +59,7 @@ final class CalleeWorld extends CallingWorld {
         this.registry = site.routing.registry();
         this.frame = frame;
         this.parts = parts;
+        frame.letters = writes.letters;
     }
 
     void end() {

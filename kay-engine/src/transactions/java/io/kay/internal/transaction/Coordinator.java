@@ -39,7 +39,7 @@ public final class Coordinator {
         void aborted(Setback setback);
 
         default CallSource source() {
-            return CallSource.UNTRACED_HANDLER;
+            return CallSource.HOUSEKEEPING;
         }
 
         /** Whether it cannot begin again, and so gives way to an older transaction only in a deadlock. */
@@ -69,6 +69,9 @@ public final class Coordinator {
         private boolean voting;
         /** Whether an older transaction waits for it, and it has not given way. */
         private boolean wounded;
+        /** Whether a younger one waits for it, and whether its call waits for a younger one. Both may mean a deadlock. */
+        private boolean awaited;
+        private boolean behindYounger;
         private long waitingSince;
 
         private Transaction(Attempt attempt, Root root, long deadline, long patience) {
@@ -131,6 +134,7 @@ public final class Coordinator {
         Transaction transaction = open.get(back.attempt());
         if (transaction != null) {
             transaction.call = null;
+            transaction.behindYounger = false;
             transaction.progress = back.progress();
             transaction.root.returned(back.outcome(), back.progress());
         }
@@ -270,14 +274,28 @@ public final class Coordinator {
     public void restart(Note.Restart restart) {
         Transaction transaction = open.get(restart.attempt());
         if (transaction != null && !transaction.voting) {
-            if (transaction.root.givesWayLate() && restart.setback().equals(Setback.WOUNDED)
-                    && !site.services.time().isVirtual()) {
-                transaction.wounded = true;
+            Setback setback = restart.setback();
+            if (setback.equals(Setback.AWAITED) || setback.equals(Setback.TOO_OLD)) {
+                transaction.awaited |= setback.equals(Setback.AWAITED);
+                transaction.behindYounger |= setback.equals(Setback.TOO_OLD);
+                if (transaction.awaited && transaction.behindYounger) {
+                    giveWay(transaction, Setback.TOO_OLD);
+                }
+            } else if (setback.equals(Setback.WOUNDED)) {
+                giveWay(transaction, setback);
             } else {
-                giveUp(transaction, restart.setback());
+                giveUp(transaction, setback);
             }
         }
         inquired(restart.attempt(), restart.from());
+    }
+
+    private void giveWay(Transaction transaction, Setback setback) {
+        if (transaction.root.givesWayLate() && !site.services.time().isVirtual()) {
+            transaction.wounded = true;
+        } else {
+            giveUp(transaction, setback);
+        }
     }
 
     /** Ends what takes too long, and repeats what may have been lost. */

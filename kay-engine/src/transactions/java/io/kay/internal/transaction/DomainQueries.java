@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.internal.lifecycle.TimeSource;
 import io.kay.internal.memory.InstanceStore;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Operation;
@@ -25,7 +26,7 @@ public final class DomainQueries {
     private final Set<CompletableFuture<Boolean>> announcements = ConcurrentHashMap.newKeySet();
     /** Volatile: set while the system is assembled, read by its workers. */
     private volatile @Nullable Rows rows;
-    private final ReadViews views = new ReadViews();
+    private final ReadViews views;
 
     /**
      * An instance as a transaction sees it.
@@ -45,7 +46,8 @@ public final class DomainQueries {
         Object value(String field, Seen instance);
     }
 
-    DomainQueries(int partitions) {
+    DomainQueries(int partitions, TimeSource time) {
+        views = new ReadViews(time);
         inInbox = new AtomicIntegerArray(partitions);
     }
 

@@ -25,6 +25,7 @@ public final class DomainTransactions {
 
     public final Routing routing;
     public final DomainCalls calls;
+    public final Streams streams;
     public final NoteRouter router;
     public final UniqueRules rules;
     final KeySource keys;
@@ -49,11 +50,18 @@ public final class DomainTransactions {
     public record Options(Duration timeout, boolean commits, boolean inCluster, boolean resumes,
             @Nullable EventSink events) {}
 
-    public DomainTransactions(Routing routing, DomainCalls calls, LifeCycle lifeCycle, TimeSource time,
+    /** The messages of this domain to others. */
+    public interface Streams {
+        /** Runs a brief action on any thread, once another domain has all that was sent to it so far. */
+        void whenConfirmed(int domain, Runnable action);
+    }
+
+    public DomainTransactions(Routing routing, DomainCalls calls, Streams streams, LifeCycle lifeCycle, TimeSource time,
             KeySource keys, Options options) {
         this.keys = keys;
         this.routing = routing;
         this.calls = calls;
+        this.streams = streams;
         this.lifeCycle = lifeCycle;
         this.options = options;
         this.supported = !options.inCluster || options.commits || time.isVirtual();

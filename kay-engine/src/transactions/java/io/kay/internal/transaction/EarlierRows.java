@@ -12,6 +12,7 @@ import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.kay.Id;
 import io.kay.internal.memory.InstanceStore;
 import io.kay.internal.memory.KeyedRows;
 import io.kay.internal.row.KeyFormat;
@@ -26,6 +27,9 @@ public final class EarlierRows {
     private final Map<ByteBuffer, Long> byKey = new HashMap<>();
     private final List<Reader> readers = new ArrayList<>(1);
     private boolean read;
+    /** Both are slots as an id has them. */
+    private int passed;
+    private int lastUncopied = -1;
     private @Nullable Throwable loss;
 
     /** Reads the partition over several turns. */
@@ -41,6 +45,16 @@ public final class EarlierRows {
         private static final long serialVersionUID = 1L;
 
         Forgotten() {
+            super(null, null, false, false);
+        }
+    }
+
+    /** Handlers have changed more rows than are worth copying. */
+    public static final class Outrun extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        Outrun() {
             super(null, null, false, false);
         }
     }
@@ -95,13 +109,48 @@ public final class EarlierRows {
         readers.remove(reader);
     }
 
+    /** The query needs the partition no longer. Should it come again, it finds the view lost. */
+    public void finish() {
+        lose(new Forgotten());
+    }
+
+    /** Whether a query may still read it. */
+    boolean isWanted() {
+        return loss == null;
+    }
+
     /** Whether the view misses all transactions that are still to come here. */
     boolean isRead() {
         return read;
     }
 
+    /** A reader that goes by slots has passed those below one. Their instances need no copy any longer. */
+    public void pass(int slot) {
+        passed = slot;
+    }
+
+    /** Whether all instances from a slot on can be read, also if the reader has passed them before. */
+    public boolean hasAllFrom(int slot) {
+        return slot > lastUncopied;
+    }
+
+    /** Any instance may change without a copy. */
+    void outrun() {
+        if (passed == Integer.MAX_VALUE) {
+            lastUncopied = Integer.MAX_VALUE;
+        } else {
+            lose(new Outrun());
+        }
+    }
+
+    /** An instance is about to change. Returns whether it needs a copy. */
     boolean needs(long id) {
-        return loss == null && !byId.containsKey(id);
+        if (loss != null || byId.containsKey(id)) {
+            return false;
+        }
+        boolean ahead = Id.slot(id) >= passed;
+        lastUncopied = ahead ? lastUncopied : Math.max(lastUncopied, Id.slot(id));
+        return ahead;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.kay.internal.transaction;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.kay.Id;
 import io.kay.internal.dispatch.plain.Creation;
+import io.kay.internal.inbox.MessageVisitor;
+import io.kay.internal.message.Envelope;
 import io.kay.internal.route.EncodedMessage;
 import io.kay.internal.route.RegisteredType;
 import io.kay.internal.turn.Suspended;
@@ -33,6 +36,8 @@ public final class Frame implements KeySource.Creator {
     private @Nullable Setback setback;
     AttemptProgress progress;
     private @Nullable Returned returned;
+    /** What this run of a callee has sent. It is null for a root, whose messages are in the outbox. */
+    @Nullable Collection<byte[]> letters;
     /** Those of this run. */
     private @Nullable UsedRequestIds requestIds;
 
@@ -121,7 +126,9 @@ public final class Frame implements KeySource.Creator {
             if (progress.isFull()) {
                 throw new IllegalStateException(AttemptProgress.TOO_MANY);
             }
-            pending = new Step(to, question, encode(to, question));
+            Invocation call = encode(to, question);
+            requireNoneSent(call);
+            pending = new Step(to, question, call);
             throw Suspended.SIGNAL;
         }
         Step step = steps.get(nextStep);
@@ -139,6 +146,29 @@ public final class Frame implements KeySource.Creator {
         EncodedMessage asked = step.invocation.question();
         step.answer = asked != null && asked.type().question().isAnswerMutable() ? null : answer;
         return answer;
+    }
+
+    /** The messages of this run leave when its transaction has ended, so a call to their recipient would overtake them. */
+    private void requireNoneSent(Invocation call) {
+        if ((letters != null ? letters.isEmpty() : !site.turn.runner().outbox().hasWritten()) || call.audit() != null
+                || (call.birth() != null && !call.isByKey())) {
+            return;
+        }
+        Recipient called = Recipient.of(call.to(), call.suffix());
+        long self = site.turn.dispatcher().id();
+        MessageVisitor check = (block, at) -> {
+            if (Envelope.kind(block, at) == Envelope.MESSAGE && Envelope.recipient(block, at) != self
+                    && Recipient.of(block, at).mayBe(called)) {
+                throw Recipient.overtaken("A call", String.valueOf(site.routing.registry().typeAnywhere(call.to())));
+            }
+            return true;
+        };
+        if (letters != null) {
+            letters.forEach(letter -> check.visit(EncodedMessage.open(letter), 0));
+        } else {
+            site.turn.runner().call().follow();
+            site.turn.runner().outbox().walkSavepoint(check);
+        }
     }
 
     /** A callee that refuses does not remember the id. */

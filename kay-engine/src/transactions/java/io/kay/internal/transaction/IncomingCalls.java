@@ -34,16 +34,18 @@ public final class IncomingCalls {
     private final Callees callees;
     private final BirthWaitlist waitlist;
     private final IncomingReads reads;
+    private final CallOrder order;
     private int awaitingBirths;
 
-    public IncomingCalls(Site site, Locks locks, Callees callees, BirthWaitlist waitlist) {
+    public IncomingCalls(Site site, Locks locks, Callees callees, BirthWaitlist waitlist, CallOrder order) {
         this.site = site;
         this.store = site.store;
         this.type = site.turn.type();
         this.locks = locks;
         this.callees = callees;
         this.waitlist = waitlist;
-        this.reads = new IncomingReads(site, locks, waitlist);
+        this.order = order;
+        this.reads = new IncomingReads(site, locks, order);
     }
 
     /** Whether a call waits until the inbox has been read. */
@@ -63,7 +65,7 @@ public final class IncomingCalls {
             site.turn.probe().called(call.context, message);
         }
         branch.open.add(call);
-        site.ready.add(call::begin);
+        site.ready.add(call::follow);
     }
 
     private CallContext contextOf(Note.Call note) {
@@ -87,6 +89,7 @@ public final class IncomingCalls {
         private boolean hasEffects;
         private @Nullable Lock lock;
         private Callees.@Nullable Target target;
+        private CallOrder.@Nullable Follower follower;
         private boolean queued;
         private boolean needsExclusive;
         private boolean inboxRead;
@@ -124,11 +127,25 @@ public final class IncomingCalls {
             return Objects.requireNonNull(lock);
         }
 
+        private long lockName() {
+            return invocation.isByKey() ? invocation.keyHash() : locks.nameOfId(invocation.to());
+        }
+
+        /** An audit runs no handler, and nothing can have been sent to an instance that gets its id from the call. */
+        void follow() {
+            if (!ended && invocation.audit() == null && (invocation.birth() == null || invocation.isByKey())) {
+                follower = order.follow(note, branch, this::lockName, this::begin);
+            }
+            if (follower == null) {
+                begin();
+            }
+        }
+
         void begin() {
             if (ended) {
                 return;
             }
-            Lock wanted = locks.open(invocation.isByKey() ? invocation.keyHash() : locks.nameOfId(invocation.to()));
+            Lock wanted = locks.open(lockName());
             lock = wanted;
             boolean holds = wanted.holders.contains(attempt);
             if (holds && wanted.calling) {
@@ -359,7 +376,7 @@ public final class IncomingCalls {
             } else {
                 Invocation next = Objects.requireNonNull(frame.pending());
                 site.send(next.to(), new Note.Call(attempt, site.address, number(), frame.progress.withCall(), next,
-                        CallSource.ofHandler(context, branch.step)));
+                        CallSource.ofHandler(context, branch.step, note.source().precedence())));
             }
         }
 
@@ -426,6 +443,9 @@ public final class IncomingCalls {
         /** The call never returns now, so the attempt cannot commit. Its coordinator does not know all who must learn that. */
         @Override
         public void cancel() {
+            if (follower != null) {
+                follower.cancel();
+            }
             if (queued) {
                 leaveQueue();
                 locks.wake(lock());

@@ -13,7 +13,6 @@ import io.kay.internal.message.Envelope;
 import io.kay.internal.route.EncodedMessage;
 import io.kay.internal.route.KeyHomes;
 import io.kay.internal.route.RegisteredType;
-import io.kay.internal.turn.BirthWaitlist;
 import io.kay.internal.turn.Bytes;
 
 /** Takes each {@link Read} of one partition from its arrival, through its locks, to its answer. Owner only. */
@@ -23,22 +22,21 @@ final class IncomingReads {
     private final InstanceStore store;
     private final RegisteredType<?> type;
     private final Locks locks;
-    private final BirthWaitlist waitlist;
+    private final CallOrder order;
     private final DomainQueries queries;
-    private int inInbox;
 
-    IncomingReads(Site site, Locks locks, BirthWaitlist waitlist) {
+    IncomingReads(Site site, Locks locks, CallOrder order) {
         this.site = site;
         this.store = site.store;
         this.type = site.turn.type();
         this.locks = locks;
-        this.waitlist = waitlist;
+        this.order = order;
         this.queries = DomainQueries.of(site.domain);
     }
 
     /** Whether a query of a transaction waits until the inbox has been read. */
     boolean needsInbox() {
-        return inInbox > 0 || queries.needsInbox(site.turn.mailbox());
+        return queries.needsInbox(site.turn.mailbox());
     }
 
     void arrive(Note.Call note, Branch branch) {
@@ -53,7 +51,7 @@ final class IncomingReads {
         final Note.Call note;
         final Attempt attempt;
         final Branch branch;
-        long age;
+        CallOrder.@Nullable Follower follower;
         private @Nullable Lock awaited;
         private boolean exclusive;
         private boolean ended;
@@ -61,7 +59,6 @@ final class IncomingReads {
         Incoming(Note.Call note, Branch branch) {
             this.note = note;
             this.attempt = note.attempt();
-            this.age = attempt.age();
             this.branch = branch;
         }
 
@@ -126,6 +123,9 @@ final class IncomingReads {
 
         @Override
         public final void cancel() {
+            if (follower != null) {
+                follower.cancel();
+            }
             if (awaited != null) {
                 awaited.calls().remove(this);
                 locks.wake(awaited);
@@ -140,7 +140,7 @@ final class IncomingReads {
 
         @Override
         public final long age() {
-            return age;
+            return attempt.age();
         }
 
         @Override
@@ -171,20 +171,19 @@ final class IncomingReads {
             } else if (site.turn.isPaused()) {
                 decline(type.name() + " is paused");
             } else {
-                waitlist.afterInbox(() -> {
-                    inInbox--;
-                    later(this::lock);
-                });
-                inInbox++;
+                follower = order.follow(note, branch, this::lockName, () -> later(this::lock));
+                if (follower == null) {
+                    lock();
+                }
             }
         }
 
-        /** A transaction without locks holds nobody up, so it can queue behind the messages that wait or call. */
+        private long lockName() {
+            return call.isByKey() ? call.keyHash() : locks.nameOfId(call.to());
+        }
+
         private void lock() {
-            if (note.progress().sites().size() == 1 && branch.locks.isEmpty()) {
-                age = site.domain.router.nextAge();
-            }
-            acquire(locks.open(call.isByKey() ? call.keyHash() : locks.nameOfId(call.to())), false);
+            acquire(locks.open(lockName()), false);
         }
 
         @Override

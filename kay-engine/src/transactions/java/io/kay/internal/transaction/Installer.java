@@ -68,7 +68,7 @@ public final class Installer {
             for (; !writes.letters.isEmpty(); writes.letters.remove()) {
                 Iterator<byte[]> letters = writes.letters.iterator();
                 outbox.trace(reports == null ? null : reports.traceOf(writes.letters.element()));
-                send(letters.next(), letters.hasNext() ? letters.next().length : 0);
+                send(letters.next(), letters.hasNext() ? letters.next() : null);
             }
         } finally {
             outbox.trace(before);
@@ -167,7 +167,7 @@ public final class Installer {
     }
 
     /** The next letter may be the follower of a birth, and then belongs into the same block. */
-    private void send(byte[] letter, int nextBytes) {
+    private void send(byte[] letter, byte @Nullable [] next) {
         Block block = EncodedMessage.open(letter);
         byte kind = Envelope.kind(block, 0);
         if (TimerCommand.is(kind)) {
@@ -181,7 +181,12 @@ public final class Installer {
         if (kind == Envelope.MESSAGE) {
             outbox.send(BirthPair.isFollower(kind, to) ? BirthPair.in(Id.domain(home(to, message)), to) : to, message);
         } else if (KeySuffix.isNamedBy(to)) {
-            outbox.reservePair(registry.lane(home(to, message), message.type()), letter.length + nextBytes);
+            Block follower = next == null ? null : EncodedMessage.open(next);
+            if (follower != null && BirthPair.isFollower(Envelope.kind(follower, 0), Envelope.recipient(follower, 0))) {
+                message = message.inLaneOf(registry.messages().of(Envelope.tag(follower, 0)));
+                outbox.reservePair(registry.lane(home(to, message), message.type()),
+                        letter.length + follower.capacity());
+            }
             outbox.spawn(message, Envelope.SPAWN, Outbox.UNUSED);
         } else {
             outbox.put(kind, registry.lane(to, message.type()), to, message, Outbox.UNUSED, Outbox.UNUSED);

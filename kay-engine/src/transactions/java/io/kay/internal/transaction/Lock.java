@@ -16,6 +16,12 @@ public final class Lock {
     public final List<Attempt> holders = new ArrayList<>(1);
     /** The holders that were told to give way. */
     List<Attempt> wounded = List.of();
+    /** The holders that were told that a younger transaction waits. */
+    List<Attempt> awaited = List.of();
+    /** The calls that wait until some of its jobs have ended, before they want the lock. */
+    List<Follower> followers = List.of();
+    /** How many of its jobs are messages whose handlers do not call. */
+    int notCalling;
     /** The ids of tentative births with its key. */
     List<Long> aliases = List.of();
     /** Both queues are null until they are used, as most locks need one at most. */
@@ -100,6 +106,11 @@ public final class Lock {
         return job == null || !job.wantsLock() || (call != null && call.age() <= job.age()) ? call : job;
     }
 
+    /** Unlike a job, a call may hold other locks while it waits. */
+    boolean hasCalls() {
+        return calls != null && !calls.isEmpty();
+    }
+
     public int waiters() {
         return (calls == null ? 0 : calls.size()) + (jobs == null ? 0 : jobs.size());
     }
@@ -108,5 +119,12 @@ public final class Lock {
     boolean hasKeptRun() {
         Waiter job = firstJob();
         return job != null && job.keepsRun();
+    }
+
+    /** A call that waits for some of the jobs. */
+    interface Follower {
+
+        /** The holders or the jobs have changed. Returns whether it waits no longer. */
+        boolean leavesLock();
     }
 }

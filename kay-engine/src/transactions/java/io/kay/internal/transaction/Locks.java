@@ -125,6 +125,9 @@ public final class Locks {
         if (!lock.wounded.isEmpty()) {
             lock.wounded.remove(attempt);
         }
+        if (!lock.awaited.isEmpty()) {
+            lock.awaited.remove(attempt);
+        }
         if (lock.holders.isEmpty()) {
             site.domain.counts.holds.add(1, (double) (site.now() - lock.since));
             lock.exclusive = false;
@@ -139,6 +142,9 @@ public final class Locks {
 
     /** The holders or waiters of a lock have changed. */
     void wake(Lock lock) {
+        if (!lock.followers.isEmpty()) {
+            lock.followers.removeIf(Lock.Follower::leavesLock);
+        }
         meterWaits(lock);
         if (lock.holders.isEmpty() && lock.waiters() == 0) {
             byName.drop(lock);
@@ -166,17 +172,27 @@ public final class Locks {
         if (next == null || next.tryRun()) {
             wake(lock);
         } else {
-            woundYounger(lock, next);
+            for (Attempt holder : lock.holders) {
+                if (!next.belongsTo(holder) && (lock.hasCalls() || holder.age() >= next.age())) {
+                    tell(lock, holder, next.age());
+                }
+            }
         }
     }
 
-    /** A holder of the same age is an earlier attempt that has not heard of its end. */
-    private void woundYounger(Lock lock, Lock.Waiter waiter) {
-        for (Attempt holder : lock.holders) {
-            if (holder.age() >= waiter.age() && !waiter.belongsTo(holder) && !lock.wounded.contains(holder)) {
-                lock.wounded = RareLists.with(lock.wounded, holder);
-                site.send(holder.root(), new Note.Restart(holder, site.address, Setback.WOUNDED));
+    /**
+     * Tells a holder that a transaction of some age waits. A younger holder gives way. One of the same age is an earlier
+     * attempt that has not heard of its end.
+     */
+    void tell(Lock lock, Attempt holder, long age) {
+        if (holder.age() < age) {
+            if (!lock.awaited.contains(holder)) {
+                lock.awaited = RareLists.with(lock.awaited, holder);
+                site.send(holder.root(), new Note.Restart(holder, site.address, Setback.AWAITED));
             }
+        } else if (!lock.wounded.contains(holder)) {
+            lock.wounded = RareLists.with(lock.wounded, holder);
+            site.send(holder.root(), new Note.Restart(holder, site.address, Setback.WOUNDED));
         }
     }
 }

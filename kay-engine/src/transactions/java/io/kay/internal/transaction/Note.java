@@ -27,6 +27,12 @@ public sealed interface Note {
             return new Call(attempt, from, caller, later, directed, source);
         }
 
+        /** The same call, which also follows what was sent before a sequence number. */
+        Call including(long sentBefore) {
+            return sentBefore <= source.precedence().sentBefore() ? this
+                    : new Call(attempt, from, caller, progress, invocation, source.including(sentBefore));
+        }
+
         Return end(Outcome outcome, AttemptProgress later) {
             return new Return(attempt, caller, later, outcome);
         }

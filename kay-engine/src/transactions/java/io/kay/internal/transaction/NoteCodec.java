@@ -70,7 +70,7 @@ public final class NoteCodec {
                 out.writeInt(call.caller());
                 call.progress().write(out);
                 write(call.invocation(), out);
-                call.source().write(out);
+                write(call.source(), out);
             }
             case Note.Return back -> {
                 head(out, 'R', back.caller());
@@ -129,7 +129,7 @@ public final class NoteCodec {
         long number = in.readLong();
         return switch (kind) {
             case 'C' -> new Call(attempt, number, in.readInt(), AttemptProgress.read(in), readInvocation(in),
-                    CallSource.read(in));
+                    readSource(in));
             case 'R' ->
                 new Note.Return(attempt, (int) number, AttemptProgress.read(in),
                         readOutcome(in).blankedAs(Bytes.read(in)));
@@ -155,6 +155,14 @@ public final class NoteCodec {
 
     private static <E> E read(E[] constants, DataInputStream in) throws IOException {
         return constants[in.readUnsignedByte()];
+    }
+
+    public void write(CallSource source, DataOutputStream out) throws IOException {
+        source.write(out, registry.time());
+    }
+
+    public CallSource readSource(DataInputStream in) throws IOException {
+        return CallSource.read(in, registry.time());
     }
 
     public static void write(Outcome outcome, DataOutputStream out) throws IOException {

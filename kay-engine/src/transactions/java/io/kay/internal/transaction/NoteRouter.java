@@ -29,7 +29,7 @@ import io.kay.internal.turn.Bytes;
  * Brings notes to their partitions. Those for other domains go by {@link DomainCalls}, as the frames of a stream would
  * wait for commits. Any thread.
  */
-public final class NoteRouter {
+public final class NoteRouter implements EarlierSends.Router {
 
     static final String SERVICE = "transactions/2";
 
@@ -54,7 +54,7 @@ public final class NoteRouter {
         this.time = time;
         this.calls = calls;
         this.codec = new NoteCodec(registry, calls);
-        this.queries = new DomainQueries(registry.mailboxes().size());
+        this.queries = new DomainQueries(registry.mailboxes().size(), time);
         this.inboxes =
                 Stream.<Queue<Note>>generate(ConcurrentLinkedQueue::new).limit(registry.mailboxes().size()).toList();
         calls.serve(SERVICE, request -> CompletableFuture.completedFuture(Bytes.parse(request, this::receive)));
@@ -73,12 +73,14 @@ public final class NoteRouter {
         return (age & ((1 << DOMAIN_BITS) - 1)) == registry.domain();
     }
 
-    boolean isHere(long address) {
+    @Override
+    public boolean isHere(long address) {
         return Id.domain(address) == registry.domain();
     }
 
     /** Sends a note to the partition of an address. */
-    void send(long to, Note note) {
+    @Override
+    public void send(long to, Note note) {
         if (!isHere(to)) {
             links.computeIfAbsent(Id.domain(to), Link::new).add(new Addressed(to, note));
             return;

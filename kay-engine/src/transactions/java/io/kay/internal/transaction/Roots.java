@@ -13,6 +13,7 @@ import io.kay.internal.guard.Invariants;
 import io.kay.internal.turn.Job;
 import io.kay.internal.turn.UndoneBirth;
 import io.kay.internal.turn.run.TurnParts;
+import io.kay.message.Block;
 import io.kay.message.Step;
 
 /**
@@ -24,6 +25,9 @@ public final class Roots {
 
     /** Of those that nobody waits for. More would only queue at the same locks until their time is over. */
     private static final int MAX_UNASKED = 64;
+    /** After a root has become the youngest so often, its calls pass messages that call, and in the end any. */
+    private static final int RENEWALS_FOR_SENT = 3;
+    private static final int MAX_RENEWALS = 8;
 
     private final Site site;
     private final Locks locks;
@@ -39,6 +43,9 @@ public final class Roots {
     /** Whether an unasked root has ended since the last sweep, and whether none had between the last two. */
     private boolean progressed;
     private boolean stalled;
+    /** The same for all jobs. */
+    private boolean anyEnded;
+    private boolean atStandstill;
 
     public Roots(Site site, Locks locks, Coordinator coordinator, UniqueValues unique, TurnParts parts) {
         this.site = site;
@@ -58,14 +65,21 @@ public final class Roots {
      * test kit, no sweep would find out that they have stalled.
      */
     public boolean isSaturated() {
-        return unasked == MAX_UNASKED && !stalled && throttled.isEmpty() && !site.domain.options.inCluster()
+        return unasked >= MAX_UNASKED && !stalled && throttled.isEmpty() && !site.domain.options.inCluster()
                 && !site.services.time().isVirtual();
     }
 
     /** Is called in each period of the sweep. */
     public void checkProgress() {
-        stalled = unasked == MAX_UNASKED && !progressed;
+        stalled = unasked >= MAX_UNASKED && !progressed;
         progressed = false;
+        atStandstill = !anyEnded;
+        anyEnded = false;
+    }
+
+    /** Whether no job has ended for a period of the sweep. The clock of the test kit brings no sweep. */
+    public boolean isAtStandstill() {
+        return atStandstill || site.services.time().isVirtual();
     }
 
     public void forgetJobs() {
@@ -148,7 +162,10 @@ public final class Roots {
 
         final Lock lock;
         public final Job job;
-        final long age = site.domain.router.nextAge();
+        final boolean mayCall;
+        private long age = site.domain.router.nextAge();
+        private int renewals;
+        private long sentBefore;
         final @Nullable Step step = site.turn.steps().waits();
         private State state = State.QUEUED;
         @Nullable Retries retries;
@@ -166,7 +183,24 @@ public final class Roots {
         Queued(Lock lock, Job job) {
             this.lock = lock;
             this.job = job;
+            this.mayCall = job.mayCall(current::isCalling);
+            this.sentBefore = job.sentBefore();
+            lock.notCalling += mayCall ? 0 : 1;
             jobs++;
+        }
+
+        boolean hasEnded() {
+            return state == State.ENDED;
+        }
+
+        /** A call waits for it, and all roots that have a place may wait for that call. So it gets one beyond the limit. */
+        void unthrottle() {
+            if (state == State.THROTTLED) {
+                throttled.remove(this);
+                admitted = true;
+                unasked++;
+                state = State.QUEUED; // its caller wakes the lock
+            }
         }
 
         private void become(State next) {
@@ -238,7 +272,7 @@ public final class Roots {
 
         void proceed(Frame suspended) {
             if (!admitted && !job.isAsked()) {
-                if (unasked == MAX_UNASKED) {
+                if (unasked >= MAX_UNASKED) {
                     suspended.close();
                     become(State.THROTTLED);
                     throttled.add(this);
@@ -296,7 +330,14 @@ public final class Roots {
 
         @Override
         public CallSource source() {
-            return CallSource.ofHandler(job.context(), step);
+            if (sentBefore == Block.UNKNOWN) {
+                sentBefore = site.services.time().sequence();
+            }
+            Precedence.Of messages = renewals >= MAX_RENEWALS ? Precedence.Of.UNTIL_YOUNGER
+                    : job.isAsked() && job.sentAfter() != Long.MAX_VALUE && renewals < RENEWALS_FOR_SENT
+                            ? Precedence.Of.SENT
+                            : Precedence.Of.NOT_CALLING;
+            return CallSource.ofHandler(job.context(), step, new Precedence(messages, sentBefore));
         }
 
         @Override
@@ -320,6 +361,10 @@ public final class Roots {
             Retries known = Objects.requireNonNull(retries);
             known.note(setback);
             endAttempt();
+            if (setback.equals(Setback.TOO_OLD)) {
+                age = site.domain.router.nextAge();
+                renewals++;
+            }
             if (setback.kind() == Setback.Kind.BUSY) {
                 if (known.needsPause(site.services.time())) {
                     site.domain.rules.whenConfirmed(site.turn.mailbox(), Roots.this::sweep);
@@ -354,6 +399,9 @@ public final class Roots {
             keep(null);
             current.drop(birth == null ? null : birth.effects());
             jobs--;
+            anyEnded = true;
+            atStandstill = false;
+            lock.notCalling -= mayCall ? 0 : 1;
             lock.jobs().remove(this);
             leavePlace();
             become(State.ENDED);
@@ -367,7 +415,7 @@ public final class Roots {
                 admitted = false;
                 progressed = true;
                 stalled = false;
-                Queued next = throttled.poll();
+                Queued next = unasked > MAX_UNASKED ? null : throttled.poll();
                 if (next == null) {
                     unasked--;
                 } else {

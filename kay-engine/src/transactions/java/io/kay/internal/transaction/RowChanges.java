@@ -12,10 +12,14 @@ import io.kay.internal.memory.InstanceStore;
 import io.kay.internal.memory.KeyedRows;
 
 /**
- * Tells queries of the rows that transactions change on one partition: when that has last happened, and for each
- * {@link ReadView} that misses a transaction, what the rows were before. Owner only.
+ * Tells queries of the rows that change on one partition: when a transaction has last done that, and for each
+ * {@link ReadView} that misses a change, what the row was before. Owner only, unless a method says otherwise.
  */
-final class RowChanges {
+public final class RowChanges implements InstanceStore.Observer {
+
+    /** So many copies, or those of this part of the rows, take about as long as to read the partition. */
+    private static final int FEW_COPIES = 4096;
+    private static final int PART_OF_ROWS = 16;
 
     private final Site site;
     private final InstanceStore store;
@@ -26,11 +30,109 @@ final class RowChanges {
     /** The instances that had its lock then, with a copy unless no view has needed one. */
     private Map<Long, @Nullable RowCopy> beforeRun = Map.of();
 
+    /** The list of views that the next fields follow from. */
+    private List<ReadView> known = List.of();
+    private boolean held;
+    /** The views of its type that miss what the partition does from now on. */
+    private final List<ReadView> released = new ArrayList<>(0);
+    /** Whether the partition has begun no work because of views. Another thread that reads it late only schedules it. */
+    private boolean waits;
+
     RowChanges(Site site) {
         this.site = site;
         this.store = site.store;
         this.views = DomainQueries.of(site.domain).views();
     }
+
+    // Handlers that are no transaction
+
+    /** Whether no handler may begin. Precedes each piece of work, after that was taken from its queue. */
+    @SuppressWarnings("ReferenceEquality") // each change makes another list
+    public boolean holdsCalls() {
+        if (known != views.begun()) {
+            known = views.begun();
+            held = false;
+            released.clear();
+            for (ReadView view : known) {
+                if (view.type.number() == site.turn.type().number()) {
+                    ReadView.Phase phase = view.phase;
+                    held |= phase == ReadView.Phase.HELD;
+                    if (phase == ReadView.Phase.RELEASED && rowsOf(view).isWanted()) {
+                        released.add(view);
+                    }
+                }
+            }
+            waits = held || !released.isEmpty();
+            store.observe(released.isEmpty() ? null : this);
+        }
+        return held;
+    }
+
+    /** The same for messages and broadcasts. Transactions do not wait for a read, as that may wait for their decisions. */
+    public boolean holdsMessages() {
+        if (holdsCalls() || released.isEmpty()) {
+            return held;
+        }
+        boolean awaitsRead = false;
+        for (int i = released.size() - 1; i >= 0; i--) {
+            if (!rowsOf(released.get(i)).isWanted()) {
+                released.remove(i);
+            } else if (released.get(i).cost == ReadView.Cost.WAITING) {
+                awaitsRead = true;
+            }
+        }
+        if (released.isEmpty()) {
+            store.observe(null);
+        }
+        return awaitsRead;
+    }
+
+    /** Whether views have changed that the partition may have waited for. Also after its owner has released it. */
+    @SuppressWarnings("ReferenceEquality") // as above
+    public boolean mayBeReleased() {
+        return waits && known != views.begun();
+    }
+
+    /** Only a transaction changes a row whose lock is held, and only its decision says which views miss it. */
+    @Override
+    public void changes(int row) {
+        if (site.turn.isEnlisted() && (site.turn.transactions().isInstalling() || site.turn.locks().isHeld(row))) {
+            return;
+        }
+        RowCopy copy = copy(row, released);
+        if (copy == null) {
+            return;
+        }
+        for (ReadView view : released) {
+            EarlierRows rows = rowsOf(view);
+            rows.keep(copy.id(), copy.key(), copy);
+            if (rows.ids().size() > Math.max(FEW_COPIES, store.count() / PART_OF_ROWS)
+                    && view.cost != ReadView.Cost.WAITING && view.cost != ReadView.Cost.OF_CURSOR) {
+                rows.lose(new EarlierRows.Outrun());
+            }
+        }
+    }
+
+    @Override
+    public void isBorn(int row) {
+        if (!site.turn.transactions().isInstalling()) {
+            released.forEach(view -> rowsOf(view).keep(store.id(row), null, null));
+        }
+    }
+
+    /** A loop over the rows of a large partition would soon outrun the views, so nothing is copied for it. */
+    @Override
+    public void changes(int first, int number) {
+        if (number > 1 && store.count() > FEW_COPIES) {
+            released.forEach(view -> rowsOf(view).outrun());
+            return;
+        }
+        for (int row = first; row < first + number; row++) {
+            changes(row);
+        }
+    }
+
+    // Transactions
 
     /**
      * A write set is about to change an instance.
@@ -101,7 +203,7 @@ final class RowChanges {
     }
 
     private void note() {
-        site.turn.transactionChanges(site.services.time().nanoTime());
+        site.turn.transactionChanges(site.services.time().sequence());
     }
 
     /** Those of some views that are open here for the type of this partition. */
@@ -127,7 +229,7 @@ final class RowChanges {
         for (ReadView view : wanting) {
             if (rowsOf(view).needs(store.id(row))) {
                 needed = true;
-                large |= view.copiesLargeValues;
+                large |= view.cost != ReadView.Cost.SMALL_COPIES;
             }
         }
         try {

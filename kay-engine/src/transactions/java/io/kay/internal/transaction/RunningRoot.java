@@ -70,6 +70,9 @@ public final class RunningRoot implements TransactionHooks {
 
     /** Before the first turn. */
     public void begin() {
+        if (calling) {
+            site.earlierSends.record();
+        }
         if (calling && unique.exist()) {
             keptRuns = new KeptRuns(site);
             turn.dispatchBy(keptRuns);

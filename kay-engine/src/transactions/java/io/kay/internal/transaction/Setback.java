@@ -8,6 +8,10 @@ package io.kay.internal.transaction;
 public record Setback(Kind kind, String reason) {
 
     public static final Setback WOUNDED = new Setback(Kind.CONFLICT, "older transactions on the same instances");
+    /** It waits for an earlier message whose transaction is younger. Its next attempt is younger than that. */
+    public static final Setback TOO_OLD = new Setback(Kind.CONFLICT, "messages that were sent before it");
+    /** A younger transaction waits for it. That ends no attempt by itself, but together with {@link #TOO_OLD}. */
+    static final Setback AWAITED = new Setback(Kind.CONFLICT, "younger transactions");
     static final Setback LOST_LOCKS = new Setback(Kind.CONFLICT, "a domain that has restarted or lost its link");
 
     /** Their order is part of the protocol. */

@@ -30,7 +30,8 @@ public final class Site {
     public final StoredEntries stored = new StoredEntries();
     /** Work that may run handlers, and so waits until no other handler or pass is under way. */
     public final ArrayDeque<Runnable> ready = new ArrayDeque<>();
-    final RowChanges changes;
+    public final RowChanges changes;
+    final EarlierSends earlierSends;
     private List<Runnable> uncommitted = new ArrayList<>();
     private List<Runnable> ofReaders = new ArrayList<>();
 
@@ -42,6 +43,7 @@ public final class Site {
         this.domain = domain;
         this.address = Id.bits(routing.registry().domain(), turn.type().number(), turn.mailbox().index(), 0);
         this.changes = new RowChanges(this);
+        this.earlierSends = new EarlierSends(turn, services, domain.router, domain.streams::whenConfirmed);
     }
 
     ReadViews views() {
@@ -66,7 +68,12 @@ public final class Site {
         if (turn.runner().outbox().mayHaveBirths()) { // a call must not overtake the birth of its recipient
             turn.runner().publishSent();
         }
-        domain.router.send(to, note);
+        if (note instanceof Note.Call call && !call.source().lambda()
+                && call.source().precedence().messages() != Precedence.Of.NONE) {
+            earlierSends.send(to, call);
+        } else {
+            domain.router.send(to, note);
+        }
     }
 
     void sendAfterCommit(long to, Note note) {

@@ -2,6 +2,7 @@ package io.kay.internal.transaction;
 
 import java.lang.foreign.MemorySegment;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 import io.kay.internal.inbox.Inbox;
 import io.kay.internal.memory.InstanceStore;
@@ -9,6 +10,7 @@ import io.kay.internal.memory.KeyedRows;
 import io.kay.internal.message.Envelope;
 import io.kay.internal.route.BirthPair;
 import io.kay.internal.route.EncodedMessage;
+import io.kay.internal.route.RegisteredType;
 import io.kay.internal.row.RowAccess;
 import io.kay.internal.turn.CallContext;
 import io.kay.internal.turn.Job;
@@ -50,6 +52,10 @@ public final class WaitingMessages {
     public final class Waiting implements Job {
 
         private final long since;
+        private final long opened;
+        private final long published;
+        /** That of the message, or of the follower of a birth. */
+        private final int handler;
         private final CallContext context;
         private final StoredEntries.Entry entry;
         private byte[] letter;
@@ -58,6 +64,10 @@ public final class WaitingMessages {
 
         private Waiting(Block block, int offset) {
             since = block.filledSince() == 0 ? site.services.time().nanoTime() : block.filledSince();
+            opened = block.opened();
+            published = block.published();
+            handler = site.turn.type()
+                    .handler(BirthPair.laneType(site.routing.registry().messages(), block, offset).tag());
             context = site.turn.probe().postpone();
             letter = Parking.letter(block, offset);
             enter(block, offset);
@@ -102,6 +112,22 @@ public final class WaitingMessages {
         @Override
         public boolean isAsked() {
             return asked;
+        }
+
+        @Override
+        public long sentAfter() {
+            return opened;
+        }
+
+        /** All blocks of one turn are opened with one number. So a handler's message follows its earlier ones. */
+        @Override
+        public long sentBefore() {
+            return published != Block.UNKNOWN || asked ? published : opened;
+        }
+
+        @Override
+        public boolean mayCall(IntPredicate handlerCalls) {
+            return handler != RegisteredType.NO_HANDLER && handlerCalls.test(handler);
         }
 
         @Override

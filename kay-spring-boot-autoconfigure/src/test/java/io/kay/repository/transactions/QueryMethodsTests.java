@@ -76,7 +76,7 @@ class QueryMethodsTests {
             Query.condition() Query.where(Condition) Query.withKeys(Collection) Query.orderBy(Ordering[])
             Query.select(List) Query.skip(long) Query.limit(long) Query.in(int) Query.inspecting()
             Query.within(Duration) Query.mayBeStale(Duration) Query.calledBy(String) Query.order()
-            QueryCursor.hasNext() KayRepository.query() ReactiveKayRepository.query()""");
+            QueryCursor.hasNext() QueryCursor.close() KayRepository.query() ReactiveKayRepository.query()""");
 
     /** Runs the code of a test in a handler. */
     @ActorType

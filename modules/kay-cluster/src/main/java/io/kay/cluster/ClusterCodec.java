@@ -64,9 +64,9 @@ public final class ClusterCodec {
 
     /**
      * Raised with each change of the form, and with the version of the links. Pods on a database meet only in their
-     * entries, so this is what keeps a pod of an earlier release out. Versions 3 and 4 have the same form.
+     * entries, so this is what keeps a pod of an earlier release out. Versions 3 to 5 have the same form.
      */
-    static final int VERSION = 4;
+    static final int VERSION = 5;
     /** The first version that was released. All from it up to {@link #VERSION} are read. */
     private static final int OLDEST = 2;
     private static final FileFormat FORMAT = new FileFormat("cluster table", VERSION);

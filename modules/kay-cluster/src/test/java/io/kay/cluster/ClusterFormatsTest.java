@@ -104,7 +104,7 @@ class ClusterFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4})
+    @ValueSource(ints = {3, 4, 5})
     void theStoredFilesAreRead(int version) throws IOException {
         List<byte[]> samples = samples("table-" + version + ".txt");
 
@@ -137,13 +137,13 @@ class ClusterFormatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {3, 4})
+    @ValueSource(ints = {3, 4, 5})
     void theTableAndTheEntriesOfPodsAreRead(int version) throws IOException {
         List<byte[]> samples = samples("pods-" + version + ".txt");
 
         assertThat(ClusterCodec.table(samples.getFirst())).isEqualTo(tableOfPods());
         assertThat(samples.stream().skip(1).map(ClusterCodec::entry)).containsExactlyElementsOf(OF_PODS);
-        assertThat(samples).allMatch(bytes -> ClusterCodec.isOfEarlierRelease(bytes) == (version == 3));
+        assertThat(samples).allMatch(bytes -> ClusterCodec.isOfEarlierRelease(bytes) == (version < 5));
     }
 
     /** Writes the files of the present versions. Run it in the directory of the module. */

@@ -120,7 +120,7 @@ class FrontTest {
         assertThat(notes(first)).containsExactlyInAnyOrder(1L, 1L, 1L, 2L, 2L, 2L);
         assertThat(second.collect(second.here(Clerk.class), new Notes(), Collectors.<Long>toList()).join())
                 .containsExactly(2L, 2L, 2L);
-        eventually(() -> assertThat(second.actors(Clerk.class).count()).isEqualTo(3));
+        eventually(() -> assertThat(second.actors(Clerk.class).countHere()).isEqualTo(3));
         assertThat(clerks).filteredOn(id -> second.actors(Clerk.class).inspect(id).join().isPresent()).hasSize(3);
         assertThat(second.snapshot().join().instances()).isEqualTo(3);
         assertThat(Query.from(second.actors(Clerk.class)).count().join()).isEqualTo(6);

@@ -24,7 +24,7 @@ import io.kay.cluster.Clerk.Notes;
 import io.kay.engine.Engine;
 import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
-import io.kay.internal.query.WatchedQuery;
+import io.kay.internal.query.watch.WatchedQuery;
 import io.kay.query.Query;
 
 /** The looks of {@code watchQuery} on pods, with a store that tells a former owner nothing until it writes. */

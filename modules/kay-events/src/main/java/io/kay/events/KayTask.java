@@ -48,8 +48,8 @@ import java.lang.annotation.Target;
  * <li>If the method returns null, or a record that cannot be sent, the publisher gets {@code TaskFailed} at once.
  * <li>If a call ignores the interrupt at its timeout, the attempt fails, but the call keeps its permit. Give your
  *     clients timeouts of their own.
- * <li>If the publisher has died, the task is still carried out, and its result is a dead letter. The result goes to the
- *     id, so a new instance with the same key does not get it.
+ * <li>If the publisher has died, the task is still carried out, and its result is parked as a dead letter. The result
+ *     goes to the id, so a new instance with the same key does not get it.
  * <li>If the publisher's handler of the result throws, the result is parked. The task is not repeated.
  * <li>If this version has no method with the task's name, or cannot read its record, the task is stuck. It uses no
  *     attempt, and looks again every 30 seconds. Deploy a version that has it, or skip it. {@code kay.snapshot.dry-run}

@@ -90,7 +90,10 @@ class RepeatablePodsTest {
                     return meadow.state().toArray(String[]::new);
                 }
                 case "patches" -> {
-                    return pod.systems().stream().mapToLong(domain -> domain.actors(Meadow.Patch.class).count()).sum();
+                    return pod.systems()
+                            .stream()
+                            .mapToLong(domain -> domain.actors(Meadow.Patch.class).countHere())
+                            .sum();
                 }
                 default -> {
                     return pod.whyNotServing().isEmpty() && pod.table().machines().size() == PODS

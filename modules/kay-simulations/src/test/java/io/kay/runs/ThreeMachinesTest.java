@@ -115,14 +115,14 @@ class ThreeMachinesTest {
             CompletableFuture<List<Long>> ticks;
             try (Run run = saving(machine, 42).start()) {
                 ticks = run.readings().map(Reading::tick).distinctUntilChanged().collectList().toFuture();
-                assertThat(machine.system().actors(Person.class).count()).isBetween(1L, Flu.PEOPLE - 1L);
+                assertThat(machine.system().actors(Person.class).countHere()).isBetween(1L, Flu.PEOPLE - 1L);
                 run.until(3);
                 assertThat(run.status().tick()).isEqualTo(3);
                 run.until(TICKS);
                 assertThat(Query.from(machine.system().actors(Person.class)).count().join()).isEqualTo(Flu.PEOPLE);
                 assertThat(run.status().driver()).isEqualTo("a");
             }
-            assertThat(machine.system().actors(Person.class).count()).isZero();
+            assertThat(machine.system().actors(Person.class).countHere()).isZero();
             assertThat(result(ticks)).isEqualTo(LongStream.rangeClosed(0, TICKS).boxed().toList());
         }).forEach(Gate::result);
 

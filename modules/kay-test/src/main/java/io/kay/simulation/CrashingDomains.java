@@ -59,6 +59,11 @@ public final class CrashingDomains implements AutoCloseable {
             Objects.requireNonNull(execution).commitOnce();
         }
 
+        /** Runs code as another thread of its process would, which has the number 0 or more. */
+        public void asThread(int thread, Runnable code) {
+            Objects.requireNonNull(execution).runAs(thread, code);
+        }
+
         public Path directory() {
             return directory;
         }

@@ -25,6 +25,7 @@ final class Schedule {
     /** The depth of the innermost offloaded work; 0 if none runs. */
     private int blockingDepth;
     private long steps;
+    private long sequence;
 
     Schedule(DecisionSource decisions) {
         this.decisions = decisions;
@@ -67,6 +68,11 @@ final class Schedule {
 
     SimulationProbe probe() {
         return probe;
+    }
+
+    /** Differs for each event, although the clock stands still. */
+    long nextSequence() {
+        return ++sequence;
     }
 
     /** Number of steps so far. */

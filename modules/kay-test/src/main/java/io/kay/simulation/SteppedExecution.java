@@ -24,7 +24,6 @@ import io.kay.internal.engine.Execution;
 import io.kay.internal.lifecycle.Clock;
 import io.kay.internal.lifecycle.LifeCycle;
 import io.kay.internal.reply.SystemFuture;
-import io.kay.internal.route.DeadLetters;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.Routing;
 import io.kay.internal.route.SendProbe;
@@ -273,7 +272,8 @@ final class SteppedExecution implements Execution, StepSource {
         runAs(CLOCK, clock::fire);
     }
 
-    private void runAs(long number, Runnable action) {
+    /** Runs an action as the external sender with a number. */
+    void runAs(long number, Runnable action) {
         long outer = sender;
         sender = number;
         try {
@@ -291,6 +291,11 @@ final class SteppedExecution implements Execution, StepSource {
     @Override
     public long nanoTime() {
         return schedule.time().nanos();
+    }
+
+    @Override
+    public long sequence(long nanoTime) {
+        return schedule.nextSequence();
     }
 
     @Override
@@ -366,7 +371,7 @@ final class SteppedExecution implements Execution, StepSource {
     @Override
     public List<Consumer<? super DeadLetter>> deadLetters(List<Consumer<? super DeadLetter>> observers) {
         List<Consumer<? super DeadLetter>> all = new ArrayList<>(observers);
-        all.addFirst((DeadLetters.Onlooker) probe().trace()::dead);
+        all.addFirst(probe().trace()::dead);
         return all;
     }
 

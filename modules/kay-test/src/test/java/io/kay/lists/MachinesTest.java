@@ -66,6 +66,10 @@ class MachinesTest {
 
     @Test
     void eachOtherMachineGetsOneCallForAScanAndForALookup() {
+        // A query needs more rounds while the last changes are too recent for two clocks to tell, and so does the next.
+        IntStream.range(0, 3).forEach(_ -> all.count().join());
+        calls.clear();
+
         assertThat(all.count().join()).isEqualTo(40);
         assertThat(all.where(Post__Fields.TAGS.contains("all")).count().join()).isEqualTo(40);
 

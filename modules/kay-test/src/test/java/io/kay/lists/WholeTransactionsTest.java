@@ -4,7 +4,6 @@ import static io.kay.lists.Fund__Fields.CENTS;
 import static io.kay.lists.Fund__Fields.SEAL;
 import static io.kay.lists.Fund__Fields.TITLE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -27,7 +27,6 @@ import io.kay.fixtures.Slow;
 import io.kay.internal.link.stream.Domains;
 import io.kay.internal.link.stream.Location;
 import io.kay.internal.link.stream.Topology;
-import io.kay.query.InvalidQueryException;
 import io.kay.query.Query;
 import io.kay.query.Row;
 import io.kay.simulation.CrashingDomains;
@@ -39,6 +38,8 @@ class WholeTransactionsTest {
 
     private static final int FUNDS = 24;
     private static final long TOTAL = 100 * FUNDS;
+    /** The round of a view in which it is read. */
+    private static final int READ = 5;
     private static final String QUERY = "query/2";
 
     private final Simulation simulation = Simulation.inOrder();
@@ -313,8 +314,8 @@ class WholeTransactionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
-    void noRoundOfAViewDelaysATransaction(int round) throws IOException {
+    @ValueSource(ints = {1, READ})
+    void neitherTheOpeningOfAViewNorItsReadingDelaysATransaction(int round) throws IOException {
         start(3);
         int from = fundIn(1);
         int to = fundIn(2);
@@ -327,12 +328,28 @@ class WholeTransactionsTest {
         release();
 
         assertThat(sum.join()).isEqualTo(TOTAL);
-        assertThat(calls).filteredOn((QUERY + " to 2")::equals).hasSize(3);
+        assertThat(calls).filteredOn((QUERY + " to 2")::equals).hasSize(READ);
         assertThat(calls).as("the view is closed").contains("query-view/1 to 1", "query-view/1 to 2");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void aHoldEndsByItselfIfItsQueryGoesSilent(int round) throws IOException {
+        start(3);
+        int from = fundIn(1);
+        int to = fundIn(2);
+        stir();
+        CompletableFuture<Long> sum = sumUntilCall(round);
+
+        finish(funds().run(from, fund -> fund.give(to, 5)));
+        assertThat(sum).isNotDone();
+        release();
+
+        assertThat(finish(sum)).isEqualTo(TOTAL);
+    }
+
     @Test
-    void aQueryWhoseCopiesDoNotFitItsHeapFailsAndTheTransactionsDoNot() throws IOException {
+    void ifTheCopiesDoNotFitItsHeapMessagesWaitForAQueryAndNothingFails() throws IOException {
         System.setProperty("io.kay.query.heap", "1m");
         try {
             start(3);
@@ -346,18 +363,21 @@ class WholeTransactionsTest {
         stir();
         calls.clear();
         hold = (service, to) -> service.equals(QUERY) && to == 2
-                && calls.stream().filter((QUERY + " to 2")::equals).count() % 3 == 0;
+                && calls.stream().filter((QUERY + " to 2")::equals).count() % READ == 0;
 
         CompletableFuture<Long> sum = sum();
+        List<CompletableFuture<?>> transfers = new ArrayList<>();
+        boolean waited = false;
         for (rest(); !held.isEmpty(); rest()) {
-            heavy.forEach(row -> funds().of(row.id()).give(other, 1));
+            heavy.forEach(row -> transfers.add(funds().run(row.id(), fund -> fund.give(other, 1))));
+            rest();
+            waited = !transfers.getLast().isDone();
             release();
         }
 
-        assertThatThrownBy(sum::join).cause()
-                .isInstanceOf(InvalidQueryException.class)
-                .hasMessageContaining("copies of the instances that transactions changed")
-                .hasMessageContaining("io.kay.query.heap");
+        assertThat(sum.join()).isEqualTo(TOTAL);
+        assertThat(waited).as("whether transfers have waited for the last attempt").isTrue();
+        assertThat(transfers).allMatch(transfer -> transfer.state() == Future.State.SUCCESS);
         hold = (_, _) -> false;
         assertThat(sum().join()).isEqualTo(TOTAL);
     }
@@ -369,7 +389,7 @@ class WholeTransactionsTest {
         int heir = fundIn(1);
         int closed = fundIn(2);
         stir();
-        CompletableFuture<Long> sum = sumUntilCall(3);
+        CompletableFuture<Long> sum = sumUntilCall(READ);
 
         funds().run(closed, fund -> fund.close(heir)).join();
         funds().of(closed).book(7);
@@ -384,7 +404,7 @@ class WholeTransactionsTest {
 
     /** Round 0 is a query without a view. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2, 3})
+    @ValueSource(ints = {0, 1, 2, 3, 4, READ})
     void aDomainThatRestartsDoesNotHideATransaction(int round) throws IOException {
         start(3);
         int from = fundIn(1);
@@ -395,7 +415,7 @@ class WholeTransactionsTest {
         }
         CompletableFuture<Long> sum = sumUntilCall(Math.max(1, round));
 
-        funds().of(from).give(to, 5);
+        finish(funds().run(from, fund -> fund.give(to, 5)));
         rest();
         restart(2);
         release();
@@ -409,7 +429,7 @@ class WholeTransactionsTest {
         int from = fundIn(1);
         int to = fundIn(2);
         stir();
-        CompletableFuture<Long> sum = sumUntilCall(3);
+        CompletableFuture<Long> sum = sumUntilCall(READ);
         // The call and the request for the vote arrive, and the decision does not.
         calls.clear();
         hold = (service, domain) -> domain == 2 && calls.stream().filter((service + " to 2")::equals).count() >= 3;
@@ -425,11 +445,11 @@ class WholeTransactionsTest {
     }
 
     /** Lets time pass too, as a query pauses before it begins again. */
-    private long finish(CompletableFuture<Long> sum) {
+    private <T> T finish(CompletableFuture<T> result) {
         long until = simulation.time() + Duration.ofSeconds(5).toNanos();
         do {
             rest();
-        } while (!sum.isDone() && simulation.moveToTimer(until));
-        return sum.join();
+        } while (!result.isDone() && simulation.moveToTimer(until));
+        return result.join();
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ public final class LossyCalls implements StepSource {
     /** The running domains that share a process. */
     private final Map<Integer, DomainCalls> pod = new HashMap<>();
     private final List<Runnable> slowQueries = new ArrayList<>();
+    private BooleanSupplier handlersWait = () -> false;
     private int podSize;
     private double queryDelays;
     private double losses;
@@ -70,6 +72,15 @@ public final class LossyCalls implements StepSource {
     /** Lets some calls of queries wait for {@link #deliverQueries}, while the notes of transactions overtake them. */
     public void delayQueries(double probability) {
         queryDelays = probability;
+    }
+
+    /** Handlers wait for a few calls of a query. While they do, its calls come when nothing else is left to do. */
+    public void hurryQueriesIn(CrashingDomains domains) {
+        handlersWait = () -> domains.all()
+                .stream()
+                .filter(CrashingDomains.Domain::isUp)
+                .flatMap(domain -> domain.partitions().all().stream())
+                .anyMatch(partition -> partition.turn().transactions().isHeldByViews());
     }
 
     /** Returns whether any have waited. */
@@ -204,5 +215,8 @@ public final class LossyCalls implements StepSource {
     @Override
     public void addHeldBack(List<Runnable> steps) {
         offer(heldBack, steps);
+        if (!slowQueries.isEmpty() && handlersWait.getAsBoolean()) {
+            offer(slowQueries, steps);
+        }
     }
 }

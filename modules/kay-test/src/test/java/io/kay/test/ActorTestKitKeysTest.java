@@ -71,7 +71,7 @@ class ActorTestKitKeysTest {
         assertThatThrownBy(() -> club.seeds(1, kay -> {
             kay.send(card(9), new Credit(1));
             kay.run();
-        })).hasMessageContainingAll("Credit[points=1] to Member is parked", "No Member has the key", "allowFailures()");
+        })).hasMessageContainingAll("Credit[points=1] to Member is parked", "no Member has its key", "allowFailures()");
     }
 
     @Test

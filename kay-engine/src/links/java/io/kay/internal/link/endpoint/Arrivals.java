@@ -23,6 +23,7 @@ import io.kay.internal.message.Origin;
 import io.kay.internal.message.PageRequest;
 import io.kay.internal.reply.DomainAnswers;
 import io.kay.internal.reply.PendingAsks;
+import io.kay.internal.route.BirthPair;
 import io.kay.internal.route.EncodedMessage;
 import io.kay.internal.route.Mailbox;
 import io.kay.internal.route.OtherDomains;
@@ -313,7 +314,10 @@ final class Arrivals {
         } else {
             Mailbox owner = Objects.requireNonNull(registry.mailboxOf(id));
             boolean finds = Envelope.kind(block, offset) == Envelope.FIND;
-            run.add(block, offset, finds ? owner.lane() : registry.lane(owner, messages.of(tag)));
+            int next = offset + Envelope.length(block, offset);
+            boolean paired = BirthPair.isAt(block, offset) && Envelope.tag(block, next) != PeerMessages.UNKNOWN;
+            run.add(block, offset,
+                    finds ? owner.lane() : registry.lane(owner, messages.of(paired ? Envelope.tag(block, next) : tag)));
         }
     }
 

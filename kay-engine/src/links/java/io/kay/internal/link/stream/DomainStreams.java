@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -93,6 +94,21 @@ public final class DomainStreams {
         Outgoing ofEssential = outgoingIfUsed(new StreamId(domain(), to, Channel.ESSENTIAL));
         BooleanSupplier essential = ofEssential == null ? () -> true : ofEssential.confirmation();
         return () -> user.getAsBoolean() && essential.getAsBoolean();
+    }
+
+    /** Runs a brief action once another domain has confirmed all messages that were sent to it so far. */
+    public void whenConfirmed(int to, Runnable action) {
+        Outgoing ofEssential = outgoingIfUsed(new StreamId(domain(), to, Channel.ESSENTIAL));
+        AtomicInteger open = new AtomicInteger(ofEssential == null ? 1 : 2);
+        Runnable count = () -> {
+            if (open.decrementAndGet() == 0) {
+                action.run();
+            }
+        };
+        outgoing(new StreamId(domain(), to, Channel.USER)).whenConfirmed(count);
+        if (ofEssential != null) {
+            ofEssential.whenConfirmed(count);
+        }
     }
 
     /** The number of the domain. */

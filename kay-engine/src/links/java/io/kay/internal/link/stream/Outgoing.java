@@ -47,8 +47,8 @@ public final class Outgoing {
         }
     }
 
-    /** A thread that waits until all messages before a number are confirmed. */
-    private record Waiter(long upTo, CountDownLatch confirmed) {}
+    /** What is to happen once all messages before a number are confirmed. */
+    private record Waiter(long upTo, Runnable then) {}
 
     /** In the order of their numbers, so that a confirmation wakes only its own. */
     private final Deque<Waiter> waiters = new ArrayDeque<>();
@@ -276,23 +276,20 @@ public final class Outgoing {
         }
         allowed = Math.max(allowed, confirm.allowed());
         while (!waiters.isEmpty() && isConfirmed(waiters.getFirst().upTo)) {
-            waiters.removeFirst().confirmed.countDown();
+            waiters.removeFirst().then.run();
         }
         return waited && position < allowed;
     }
 
     /** As {@link DomainStreams#awaitConfirmed}. */
     boolean awaitConfirmed(long nanos) {
-        Waiter waiter;
-        synchronized (this) {
-            waiter = new Waiter(number - departing + endpoint.waiting(id.to(), id.channel()), new CountDownLatch(1));
-            if (isConfirmed(waiter.upTo)) {
-                return true;
-            }
-            waiters.add(waiter);
+        CountDownLatch confirmed = new CountDownLatch(1);
+        Waiter waiter = addWaiter(confirmed::countDown);
+        if (waiter == null) {
+            return true;
         }
         try {
-            if (waiter.confirmed.await(nanos, TimeUnit.NANOSECONDS)) {
+            if (confirmed.await(nanos, TimeUnit.NANOSECONDS)) {
                 return true;
             }
         } catch (InterruptedException e) {
@@ -302,6 +299,23 @@ public final class Outgoing {
             waiters.remove(waiter);
             return isConfirmed(waiter.upTo);
         }
+    }
+
+    /** As {@link DomainStreams#whenConfirmed}. */
+    void whenConfirmed(Runnable action) {
+        if (addWaiter(action) == null) {
+            action.run();
+        }
+    }
+
+    /** Null if all is confirmed already. */
+    private synchronized @Nullable Waiter addWaiter(Runnable then) {
+        Waiter waiter = new Waiter(number - departing + endpoint.waiting(id.to(), id.channel()), then);
+        if (isConfirmed(waiter.upTo)) {
+            return null;
+        }
+        waiters.add(waiter);
+        return waiter;
     }
 
     /** As {@link DomainStreams#confirmation}. */

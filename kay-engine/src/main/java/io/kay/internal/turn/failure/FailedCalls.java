@@ -14,7 +14,6 @@ import io.kay.PanickedException;
 import io.kay.RefusedException;
 import io.kay.failure.HandlerFailedException;
 import io.kay.internal.guard.StoredName;
-import io.kay.internal.guard.UserCode;
 import io.kay.internal.inbox.BlockPool;
 import io.kay.internal.memory.InstanceStore;
 import io.kay.internal.memory.NoRoom;
@@ -39,7 +38,6 @@ import io.kay.internal.turn.Parking;
 import io.kay.internal.turn.PartitionServices;
 import io.kay.internal.turn.TurnState;
 import io.kay.internal.turn.request.CarriedHandles;
-import io.kay.internal.turn.request.RequestHash;
 import io.kay.message.Block;
 import io.kay.route.ContextPropagator.Scope;
 
@@ -121,7 +119,7 @@ public final class FailedCalls {
         int question = kind == Envelope.QUESTION || Envelope.isAwaitedSpawn(kind) ? offset
                 : BirthPair.isAsked(block, offset) ? offset + Envelope.length(block, offset) : NOBODY_ASKS;
         Subject subject = question != NOBODY_ASKS ? Subject.ASKED
-                : pair ? Subject.BIRTH_WITH_MESSAGE : kind == Envelope.SPAWN ? Subject.BIRTH : Subject.MESSAGE;
+                : kind != Envelope.SPAWN ? Subject.MESSAGE : store.keys() != null ? Subject.KEYED_BIRTH : Subject.BIRTH;
         boolean withdrawn = turn.run().withdraw(List.of());
         Call call = decide(cause, withdrawn, instance,
                 EncodedMessage.at(messages.of(Envelope.tag(block, offset)), block, offset), subject,
@@ -214,12 +212,9 @@ public final class FailedCalls {
             Route route) {
         MessageType type = message.type();
         Thrown thrown = Thrown.of(cause, type);
-        Subject subject = byEnvelope;
-        if (subject == Subject.MESSAGE && type.codec().kind() == MessageCodec.Kind.QUESTION) {
-            boolean hasId = type.codec().requestIdName() != null
-                    && UserCode.call(() -> RequestHash.of(type.untyped(), message.decode(blocks))).value() != null;
-            subject = hasId ? Subject.SENT_REQUEST : Subject.SENT_QUESTION;
-        }
+        Subject subject = byEnvelope == Subject.MESSAGE && type.codec().kind() == MessageCodec.Kind.QUESTION
+                ? Subject.SENT_QUESTION
+                : byEnvelope;
         Policy policy = Policy.of(withdrawn && turn.undoes(), turn.type().keepsOrder(), type.essential());
         return new Call(instance, message, subject, route, cause, thrown, withdrawn,
                 Ending.of(policy, subject, route, thrown));

@@ -185,17 +185,19 @@ public final class Requests {
         if (type.codec().kind() != MessageCodec.Kind.QUESTION) {
             return receive(row, type, message, request);
         }
+        // A sent request that is refused is parked, and its retry must run the handler.
+        boolean keepsRefusal = asked || !turn.undoes() || !turn.type().withdraws();
         if (definition.answersLater(handler(type))) {
-            return askForLater(row, type, message, request, asker);
+            return askForLater(row, type, message, request, asker, keepsRefusal);
         }
-        answers.answer(asker, ask(row, type, message, request));
+        answers.answer(asker, ask(row, type, message, request, keepsRefusal));
         return Fate.LIVE;
     }
 
     /** The answer of one of many instances that are asked together. */
     public Object collect(int row, MessageType type, Object question) {
         if (!takes(handler(type))) {
-            return ask(row, type, question, null);
+            return ask(row, type, question, null, true);
         }
         tables.beginChange(row);
         if (definition.answersLater(handler(type))) {
@@ -203,7 +205,7 @@ public final class Requests {
         }
         Request request = RequestHash.of(type.untyped(), question);
         Found found = request == null ? null : find(row, type, question, request, true);
-        return found == null ? ask(row, type, question, request) : knownAnswer(found, type);
+        return found == null ? ask(row, type, question, request, true) : knownAnswer(found, type);
     }
 
     /** The answer of a callee. Its request is remembered as a part of its change, and so not if it refuses. */
@@ -391,7 +393,7 @@ public final class Requests {
         return survivors == 0 ? Fate.DIE : Fate.LIVE;
     }
 
-    private Object ask(int row, MessageType type, Object question, @Nullable Request request) {
+    private Object ask(int row, MessageType type, Object question, @Nullable Request request, boolean keepsRefusal) {
         try {
             Object answer = Answers.present(turn.dispatcher().answer(handler(type), question, turn.world()),
                     turn.type(), type);
@@ -401,11 +403,12 @@ public final class Requests {
             }
             return answer;
         } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
-            throw rememberRefusal(row, type, request, e);
+            throw rememberRefusal(row, type, keepsRefusal ? request : null, e);
         }
     }
 
-    private Fate askForLater(int row, MessageType type, Object question, @Nullable Request request, Answer<?> asker) {
+    private Fate askForLater(int row, MessageType type, Object question, @Nullable Request request, Answer<?> asker,
+            boolean keepsRefusal) {
         Answer<?> handle =
                 request == null ? asker : awaited.handle(row, request, RequestHash.asWritten(type.codec(), question));
         try {
@@ -420,7 +423,7 @@ public final class Requests {
             }
             return fate;
         } catch (RefusedException | LimitExceededException | NoSuchInstanceException | KeyTakenException e) {
-            throw rememberRefusal(row, type, request, e);
+            throw rememberRefusal(row, type, keepsRefusal ? request : null, e);
         }
     }
 

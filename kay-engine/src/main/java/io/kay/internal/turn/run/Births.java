@@ -15,7 +15,6 @@ import io.kay.internal.message.MessageType;
 import io.kay.internal.message.MessageTypes;
 import io.kay.internal.panic.Panics;
 import io.kay.internal.route.BirthPair;
-import io.kay.internal.route.DeadLetters;
 import io.kay.internal.route.KeySuffix;
 import io.kay.internal.row.KeyFormat;
 import io.kay.internal.row.RowImage;
@@ -23,6 +22,7 @@ import io.kay.internal.row.RowView;
 import io.kay.internal.turn.Answers;
 import io.kay.internal.turn.BirthWaitlist;
 import io.kay.internal.turn.NamedRecipients;
+import io.kay.internal.turn.Parking.Miss;
 import io.kay.internal.turn.PartitionServices;
 import io.kay.internal.turn.TurnState;
 import io.kay.internal.turn.Way;
@@ -43,14 +43,14 @@ final class Births {
     private final Answers answers;
     private final KeyForwarder forwarder;
     private final MessageTypes messages;
-    private final DeadLetters deadLetters;
+    private final Undelivered undelivered;
     private final Panics panics;
     private final Requests requests;
     private final FirstUse firstUse;
     private int begun;
 
     Births(TurnState turn, BirthWaitlist waitlist, Answers answers, KeyForwarder forwarder,
-            Passes passes, FirstUse firstUse, PartitionServices services) {
+            Passes passes, FirstUse firstUse, Undelivered undelivered, PartitionServices services) {
         this.turn = turn;
         this.store = turn.store();
         this.keys = store.keys();
@@ -59,7 +59,7 @@ final class Births {
         this.answers = answers;
         this.forwarder = forwarder;
         this.messages = services.routing().registry().messages();
-        this.deadLetters = services.deadLetters();
+        this.undelivered = undelivered;
         this.panics = services.panics();
         this.requests = passes.requests();
         this.firstUse = firstUse;
@@ -81,9 +81,7 @@ final class Births {
             RowImage.blank(store.layout()).restore(store.chunk(row), store.offset(row), store.tails());
             turn.watches().changed(id, "the retry of its birth", left, false);
         } else if (!unborn) { // a retry, but an essential message has ended the instance
-            turn.counters().dead++;
-            deadLetters.dead(turn.type().name(), id, null, type(block, offset), block, offset);
-            requests.handles().dead(block, offset);
+            undelivered.birth(Miss.DEAD_ID, block, offset);
             return;
         } else if (keys != null && defer(keys, block, offset)) {
             return;
@@ -152,7 +150,7 @@ final class Births {
      * none, an asker learns at once who has the key.
      */
     private boolean defer(KeyedRows known, Block block, int offset) {
-        if (turn.paused().isEmpty() || type(block, offset).essential()) {
+        if (turn.paused().isEmpty() || BirthPair.laneType(messages, block, offset).essential()) {
             return false;
         }
         int row = NamedRecipients.owner(known, block, offset);
@@ -211,12 +209,14 @@ final class Births {
         if (row == InstanceStore.NONE) {
             return false;
         }
+        byte kind = Envelope.kind(block, offset);
         if (BirthPair.isAt(block, offset)) {
             turn.counters().birthsInVain(1);
+        } else if (kind == Envelope.SPAWN && !firstUse.isImplicit(block, offset)) {
+            undelivered.birth(Miss.TAKEN_KEY, block, offset);
         } else {
             turn.counters().handled++;
         }
-        byte kind = Envelope.kind(block, offset);
         if (kind == Envelope.FIND_OR_SPAWN) {
             answers.instance(type(block, offset), Envelope.asker(block, offset), Envelope.number(block, offset),
                     store.id(row));

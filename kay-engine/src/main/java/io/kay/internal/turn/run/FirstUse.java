@@ -91,7 +91,7 @@ public final class FirstUse {
         return !Boolean.FALSE.equals(applies) && BirthPair.isAt(block, at) && isImplicit(block, at);
     }
 
-    private boolean isImplicit(Block block, int at) {
+    boolean isImplicit(Block block, int at) {
         return applies != null ? applies
                 : isImplicit(() -> messages.of(Envelope.tag(block, at))
                         .untyped()

@@ -49,13 +49,14 @@ final class KeyForwarder {
         if (BirthPair.isFollower(kind, Envelope.recipient(block, offset))) {
             to = BirthPair.in(next, Envelope.recipient(block, offset));
         } else if (BirthPair.isAt(block, offset)) {
+            message = message.inLaneOf(BirthPair.laneType(registry.messages(), block, offset));
             outbox.reservePair(registry.lane(to, message.type()), BirthPair.span(block, offset));
         }
         if (Envelope.attempts(block, offset) > 0) {
             Attempts.send(outbox, registry, kind, to, message, Envelope.attempts(block, offset),
                     Envelope.isGuarded(block, offset));
         } else if (Envelope.isFromTimer(block, offset)) {
-            outbox.sendTimedToKey(to, message);
+            outbox.sendFromTimer(to, message);
         } else if (kind == Envelope.MESSAGE) {
             outbox.send(to, message);
         } else {

@@ -21,7 +21,6 @@ import io.kay.internal.panic.Panics;
 import io.kay.internal.reply.PendingReplies;
 import io.kay.internal.route.BirthPair;
 import io.kay.internal.route.Counters;
-import io.kay.internal.route.DeadLetters;
 import io.kay.internal.route.EncodedMessage;
 import io.kay.internal.route.KeyedRecipient;
 import io.kay.internal.route.Operation;
@@ -71,7 +70,7 @@ final class MessageLoop {
     private final Requests requests;
     private final Routing routing;
     private final MessageTypes messages;
-    private final DeadLetters deadLetters;
+    private final Undelivered undelivered;
     private final Parking parking;
     private final PartitionTimers timers;
     private final Panics panics;
@@ -91,6 +90,7 @@ final class MessageLoop {
     /** Whether an inbox is being read, and which. A reference would cost the barriers of the garbage collector. */
     private boolean reading;
     private boolean readingEssential;
+    private boolean yieldedToEssential;
     /** For the inbox's counts: {@link #left} and the read offset when reading of the block began. */
     private int leftBefore;
     private int start;
@@ -112,14 +112,14 @@ final class MessageLoop {
         this.answers = new Answers(turn, routing, services.replies());
         this.requests = passes.requests();
         this.messages = routing.registry().messages();
-        this.deadLetters = services.deadLetters();
+        this.undelivered = new Undelivered(turn, requests.handles(), services);
         this.parking = services.parking();
         this.timers = services.timers().of(turn.mailbox());
         this.panics = services.panics();
         this.named = new NamedRecipients(store);
         this.batch = new MessageBatch(type, store, named);
         this.forwarder = new KeyForwarder(turn, routing.registry(), services.sender().durability());
-        this.births = new Births(turn, waitlist, answers, forwarder, passes, firstUse, services);
+        this.births = new Births(turn, waitlist, answers, forwarder, passes, firstUse, undelivered, services);
         this.failures = passes.failures();
         this.firstUse = firstUse;
     }
@@ -136,7 +136,7 @@ final class MessageLoop {
     }
 
     private boolean paused(InboxReader from) {
-        return from.essential ? passes.hasGivenWay() : turn.isPaused() || passes.isSuspended() || passes.isBlocked();
+        return from.essential ? passes.hasGivenWay() : turn.isPaused() || passes.isSuspended() || passes.blocksInbox();
     }
 
     /** Handles messages of an inbox, fewer if a task waits for the turn to end, or the turn is spent. */
@@ -155,6 +155,9 @@ final class MessageLoop {
             turn.runner().standIfWanted();
             Block block = from.current();
             if (block == null) {
+                return;
+            }
+            if (turn.transactions().isHeldByViews() || (!from.essential && awaitsEssential(block))) {
                 return;
             }
             Step step = block.step();
@@ -202,6 +205,12 @@ final class MessageLoop {
                 return;
             }
         } while (!from.isEmpty() && continues(from, atMost));
+    }
+
+    /** Whether essential messages have come during the turn, which may have been sent before a block. It waits once. */
+    private boolean awaitsEssential(Block block) {
+        yieldedToEssential = !yieldedToEssential && block.readOffset() == 0 && !turn.essential().isEmpty();
+        return yieldedToEssential;
     }
 
     /** Whether a block of a step has overtaken the step's broadcast, and must wait for it. */
@@ -567,40 +576,12 @@ final class MessageLoop {
             counters.handled++;
         } else if (isDeferred(from, Envelope.recipient(block, offset))) { // its birth failed before it got a row
             turn.deferred().add(Envelope.recipient(block, offset), block, offset);
-        } else if (isUndeliverable(from, block, offset)
-                && !(mustBeKept(block, offset) && parking.parkUndelivered(turn, block, offset))) {
-            counters.dead++;
-            dead(block, offset);
-            tellStep(block, offset);
-            requests.handles().dead(block, offset);
+        } else if (isUndeliverable(from, block, offset)) {
+            undelivered.message(block, offset);
             if (Envelope.kind(block, offset) == Envelope.TIMED) {
                 timers.cancel(Envelope.number(block, offset));
             }
         }
-    }
-
-    /** A dead letter of a step is reported, unless the application takes care of it. */
-    private void tellStep(Block block, int offset) {
-        Step step = turn.steps().current();
-        if (step == null || deadLetters.hasListener() || type.definition().isBuiltIn()) {
-            return;
-        }
-        Class<?> sent = messages.of(Envelope.tag(block, offset)).codec().type();
-        if (named.isByKey(block, offset)) {
-            step.noteNoRecipient(type.name(), Id.none().bits(), sent, "no " + type.name() + " has its key");
-        } else {
-            step.noteDeadRecipient(type.name(), sent);
-        }
-    }
-
-    /**
-     * Whether a message that has found no instance is to be parked. Only a drop ends a retry. A missing key may be a
-     * typo, and the sender's change stays, while a dead id and a timer that outlives its instance are ordinary.
-     */
-    private boolean mustBeKept(Block block, int offset) {
-        return Envelope.attempts(block, offset) > 0
-                || (turn.undoes() && named.isByKey(block, offset) && !Envelope.isFromTimer(block, offset)
-                        && !deadLetters.hasListener() && !type.definition().isBuiltIn());
     }
 
     /** Tries what is left for a message whose recipient is not alive here. Returns whether nothing has taken it. */
@@ -649,10 +630,7 @@ final class MessageLoop {
         int row = named.row(block, offset);
         if (row == InstanceStore.NONE) {
             if (isUndeliverable(from, block, offset)) {
-                counters.dead++;
-                if (!named.isByKey(block, offset)) { // else the asker's side fails the step, unless it takes the failure
-                    tellStep(block, offset);
-                }
+                undelivered.question(block, offset);
                 noInstance(asked, block, offset);
             }
             return;
@@ -715,18 +693,12 @@ final class MessageLoop {
     }
 
     private void noInstance(MessageType asked, Block block, int offset) {
-        dead(block, offset);
         String question = asked.codec().type().getSimpleName();
         answers.noInstance(asked, Envelope.asker(block, offset), Envelope.number(block, offset),
                 !named.isByKey(block, offset)
                         ? type.name() + " " + new Id<>(Envelope.recipient(block, offset))
                                 + " is dead and cannot answer " + question
                         : "No " + type.name() + " has the key, so nobody answers " + question);
-    }
-
-    private void dead(Block block, int offset) {
-        deadLetters.dead(type.name(), Envelope.recipient(block, offset), named.key(block, offset),
-                messages.of(Envelope.tag(block, offset)), block, offset);
     }
 
     private void operate(Block block, int offset) {

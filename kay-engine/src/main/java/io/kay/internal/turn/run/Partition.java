@@ -111,6 +111,11 @@ public final class Partition implements Asker {
     private boolean setsTimers;
     /** Whether a task that copies runs at the start of a turn, and not between two rows of a broadcast. */
     private boolean betweenMessages;
+    /** Whether the turn has begun no work, as read views held it. */
+    private boolean held;
+    /** The {@linkplain InstanceStore#writes writes} up to the end of the last turn that had any, and its sequence number. */
+    private long writes;
+    private long changed = Block.UNKNOWN;
 
     Partition(Mailbox mailbox, PartitionServices services) {
         this.mailbox = mailbox;
@@ -157,7 +162,7 @@ public final class Partition implements Asker {
 
     TurnParts parts(PartitionServices services) {
         return new TurnParts(turn, services, firstUse, requests, failures, waitlist, loop::handleGranted, this::timers,
-                uuids::next, this::admission, admission::sends);
+                uuids::next, this::admission, admission::sends, passes::isSuspended);
     }
 
     public Admission admission() {
@@ -279,6 +284,10 @@ public final class Partition implements Asker {
         }
         counters.turns++;
         long nanos = runner.readClock() - start;
+        if (store.writes() != writes) {
+            writes = store.writes();
+            changed = time.sequence(start + nanos);
+        }
         long handled = counters.handled - handledBefore;
         if (!copied) { // else the turn took longer than its messages
             budget.took(handled, nanos);
@@ -302,11 +311,12 @@ public final class Partition implements Asker {
         }
         boolean copied = !mailbox.tasks().isEmpty() && runTasks();
         waitlist.fence(); // before the essential inbox is read: see the class BirthWaitlist
-        if (!turn.essential().isEmpty()) {
+        held = turn.transactions().isHeldByViews();
+        if (!held && !turn.essential().isEmpty()) {
             loop.handle(turn.essential(), Integer.MAX_VALUE);
         }
         gate.fetch(runner); // also while user messages are pending: they are counted then
-        if (!mailbox.isPaused() && !passes.hasGivenWay()) {
+        if (!held && !mailbox.isPaused() && !passes.hasGivenWay()) {
             if (hasAlarms) {
                 alarmPass.fireRetries();
             }
@@ -336,14 +346,15 @@ public final class Partition implements Asker {
         if (runner.runsNext(mailbox)) {
             return; // stays scheduled: it sent something to itself
         }
-        if (untidy || gate.isUnderWay() || turn.essential().isReading()) {
+        if (untidy || gate.isUnderWay() || (turn.essential().isReading() && !held)) {
             runner.enqueueAgain(mailbox); // stays scheduled: only the owner knows of this work
             return;
         }
         boolean needsFence = waitlist.needsFence();
         boolean begun = turn.user().isReading() || passes.isSuspended();
         boolean yields = yielding.isActive() && !mailbox.isPaused();
-        boolean blocked = passes.isBlocked();
+        boolean blocked = passes.blocksInbox();
+        boolean waitsForViews = held;
         mailbox.release();
         if (yields) {
             yielding.wakeLater();
@@ -351,8 +362,9 @@ public final class Partition implements Asker {
         if (needsFence) {
             execution.retry(timers, () -> mailbox.schedule(time.nanoTime()));
         }
-        if (((blocked ? mailbox.hasUrgentWork() : mailbox.hasWork(begun)) || turn.transactions().hasNotes())
-                && mailbox.reclaim()) {
+        boolean hasWork = waitsForViews ? mailbox.hasTasksOrSenders()
+                : blocked ? mailbox.hasUrgentWork() : mailbox.hasWork(begun);
+        if ((hasWork || turn.transactions().hasNotes()) && mailbox.reclaim()) {
             runner.enqueueAgain(mailbox);
         }
     }
@@ -524,6 +536,11 @@ public final class Partition implements Asker {
     public boolean hasHandledAll() {
         return betweenMessages && mailbox.messages() == 0 && !passes.isSuspended() && !mailbox.tasks().hasChanges()
                 && !(turn.isEnlisted() && turn.locks().delaysQueries());
+    }
+
+    /** A sequence number from after the last change of a row, for a task that reads rows now. */
+    public long changedBefore(long now) {
+        return store.writes() == writes ? changed : now;
     }
 
     /** The queued messages, those from external threads included. */

@@ -103,6 +103,12 @@ public final class Passes {
         return yielding.isActive() || (turn.isEnlisted() && turn.locks().blocksInbox());
     }
 
+    /** As {@link #isBlocked} for the inbox alone, which is read on while calls wait for a few of its messages. */
+    boolean blocksInbox() {
+        return yielding.isActive() || (turn.isEnlisted() && turn.locks().blocksInbox()
+                && (hasSuspended() || !turn.locks().awaitsFewMessages()));
+    }
+
     Yielding yielding() {
         return yielding;
     }

@@ -266,6 +266,13 @@ public final class TurnWorld extends CallingWorld {
         outbox.send(outbox.spawnBefore(encoded(key, birth), key, follower), follower);
     }
 
+    @Override
+    public void sendBirth(KeyedSpawning<?> birth) {
+        here();
+        admit(birth);
+        outbox.spawn(encoded(keyOf(birth), birth), Envelope.SPAWN, Outbox.UNUSED);
+    }
+
     private KeyedRecipient keyOf(KeyedSpawning<?> birth) {
         return services.registry.spawned(outbox.find(birth)).keyOf(birth);
     }

@@ -12,6 +12,7 @@ import io.kay.internal.message.MessageCodec;
 import io.kay.internal.message.MessageType;
 import io.kay.internal.message.MessageTypes;
 import io.kay.internal.message.QuestionCodec;
+import io.kay.internal.message.schema.SchemaParser;
 import io.kay.message.Block;
 
 /**
@@ -119,6 +120,19 @@ public final class StoredClass {
         } catch (SnapshotException e) {
             throw inconvertible(e.getMessage());
         }
+    }
+
+    /** Throws if a number has another type now, as a migration of the recipient's type may have changed its unit. */
+    void requireSameNumbers(String recipient) {
+        MessageCodec<?> codec = type().codec();
+        ChangedNumbers
+                .first(SchemaParser.parse(named(name, schema)),
+                        SchemaParser.parse(named(name(type()), codec.declaredSchema())))
+                .ifPresent(component -> {
+                    throw inconvertible(component + " has another type while " + recipient + " is migrated, so its unit"
+                            + " may have changed too, and no migration converts a call. Keep the method as it was for"
+                            + " one release, and add one with a new name");
+                });
     }
 
     /** A record that contains itself refers to its simple name. */

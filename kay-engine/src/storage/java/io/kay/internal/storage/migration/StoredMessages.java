@@ -45,6 +45,8 @@ public final class StoredMessages {
     private final Set<String> discard;
     private final MessageReport report;
     private final KeptAnswers answers;
+    /** The types that have a migration which is newer than the snapshot. */
+    private Set<RegisteredType<?>> migrating = Set.of();
     private @Nullable JournaledRequests journaled;
     private final Map<Class<?>, Function<Letter, @Nullable Letter>> carriers = new HashMap<>();
     private final Map<Short, Manifest.MessageEntry> entries = new HashMap<>();
@@ -103,13 +105,21 @@ public final class StoredMessages {
         if (snapshot != null) {
             StoredCalls.restore(snapshot, keys.registry());
         }
-        return new StoredMessages("snapshot", snapshot == null ? List.of() : snapshot.manifest().messageTypes(), keys,
-                discard, new MessageReport(new Losses(StoredBackfills.read(snapshot))));
+        StoredMessages messages = new StoredMessages("snapshot",
+                snapshot == null ? List.of() : snapshot.manifest().messageTypes(), keys, discard,
+                new MessageReport(new Losses(StoredBackfills.read(snapshot))));
+        if (snapshot != null) {
+            MigrationHistory history = new MigrationHistory(keys.registry(), snapshot);
+            messages.migrating = Set.copyOf(
+                    keys.registry().types().stream().filter(type -> !history.due(type).isEmpty()).toList());
+        }
+        return messages;
     }
 
     /** The messages of a journal file that follows this snapshot. */
     public StoredMessages ofJournal(List<Manifest.MessageEntry> written) {
         StoredMessages messages = new StoredMessages("journal", written, keys.ofJournal(written), discard, report);
+        messages.migrating = migrating;
         messages.journaled = new JournaledRequests(written);
         return messages;
     }
@@ -210,6 +220,11 @@ public final class StoredMessages {
             letter = new Letter(stored.type(), block, offset, place);
             if (!stored.hasSameBytes() && Envelope.kind(block, offset) != Envelope.FIND) {
                 letter = new Letter(letter.type(), convert(stored, block, offset), 0, place);
+                for (RegisteredType<?> type : keys.registry().types(Id.here(Envelope.recipient(block, offset)))) {
+                    if (migrating.contains(type) && !Envelope.isFromGuest(block, offset)) {
+                        stored.requireSameNumbers(type.name());
+                    }
+                }
             }
             letter = ofCurrentKind(letter);
         } catch (SnapshotException e) {

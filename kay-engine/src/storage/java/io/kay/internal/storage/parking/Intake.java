@@ -49,11 +49,14 @@ final class Intake implements Parking {
     private final StackTraces traces;
     private final RetryTickets tickets;
     private final LogLimit logLimit;
+    private final boolean commits;
     private final Queue<ParkingReport> forTests = new ArrayBlockingQueue<>(KEPT_REPORTS);
 
     private @Nullable Partitions partitions;
 
-    Intake(Routing routing, TimeSource time, Occupancy occupancy, StackTraces traces, RetryTickets tickets) {
+    Intake(Routing routing, TimeSource time, Occupancy occupancy, StackTraces traces, RetryTickets tickets,
+            boolean commits) {
+        this.commits = commits;
         this.tickets = tickets;
         this.registry = routing.registry();
         this.logLimit = routing.logLimit();
@@ -127,20 +130,30 @@ final class Intake implements Parking {
     }
 
     @Override
-    public boolean parkUndelivered(TurnState turn, Block block, int offset) {
+    public boolean parkUndelivered(TurnState turn, Miss miss, Block block, int offset) {
         String type = turn.type().name();
-        NoSuchInstanceException missing = new NoSuchInstanceException(Envelope.attempts(block, offset) > 0
+        boolean isRetry = Envelope.attempts(block, offset) > 0;
+        byte[] letter = Parking.letter(block, offset);
+        // Deaths are ordinary. So messages to the dead pause no type, and leave room for those that would.
+        boolean optional = miss == Miss.DEAD_ID && !isRetry;
+        if (optional && !(commits && occupancy.isHalfEmpty(turn.type()))) {
+            return false;
+        }
+        NoSuchInstanceException missing = new NoSuchInstanceException(isRetry && miss != Miss.TAKEN_KEY
                 ? "The retry of a parked message has found no such " + type + ". It is dead, or nobody has the key"
-                : "No " + type + " has the key to which the message was sent. If such messages may be lost, take them"
-                        + " with a DeadLetterListener bean (builder: deadLetters)");
-        // Only a birth would help the message, and that overtakes it.
-        boolean automatic = !RetryTickets.areNeeded(turn.type());
-        if (!park(turn, Parking.letter(block, offset), missing, automatic, null, null)) {
+                : "The message was not delivered, as " + miss.describe(type)
+                        + ". If such messages may be lost, annotate "
+                        + type + " with @DropsDeadLetters");
+        // Only a birth would help a message by key, and that overtakes it.
+        boolean automatic = (isRetry || miss == Miss.MISSING_KEY) && !RetryTickets.areNeeded(turn.type());
+        if (!park(turn, letter, missing, automatic, null, null)) {
+            if (optional) {
+                return false;
+            }
             turn.run().savepoint(); // so that it counts as a failed call, which pauses only its type
             throw missing;
         }
         StepFailures.parked(turn, Id.none().bits(), registry.messages().of(Envelope.tag(block, offset)), missing);
-        turn.counters().handled++;
         return true;
     }
 

@@ -105,7 +105,8 @@ record Letter(List<Part> parts) {
         }
         long id =
                 registry.isHere(place) ? outbox.ids().of(recipientType(registry), first.message).next() : place;
-        Attempts.send(outbox, registry, Envelope.SPAWN, id, first.message, attempts, guarded);
+        Attempts.send(outbox, registry, Envelope.SPAWN, id, first.message.inLaneOf(last().message.type()), attempts,
+                guarded);
         if (parts.size() > 1) {
             Attempts.send(outbox, registry, Envelope.MESSAGE, BirthPair.in(Id.domain(place), last().to), last().message,
                     attempts, guarded);

@@ -54,6 +54,12 @@ final class Occupancy {
         return null;
     }
 
+    /** Whether half of the places of a type are free, and the memory is not short. */
+    boolean isHalfEmpty(RegisteredType<?> type) {
+        AtomicLong parked = byType.get(type);
+        return (parked == null || parked.get() < LIMIT / 2) && bytes.get() < memory / 32;
+    }
+
     /** About what the parked messages, events and tasks that are on their way will take. Their keepers could only panic. */
     private long arriving() {
         return 2 * registry.types()

@@ -45,12 +45,12 @@ public final class ParkingLot {
             ParkedConversion conversion, ParkedMessages messages) {}
 
     /** The lot of a domain that has the {@link #TYPE}. */
-    public ParkingLot(Routing routing, ChunkStorage storage, TimeSource time, SetAside setAside) {
+    public ParkingLot(Routing routing, ChunkStorage storage, TimeSource time, SetAside setAside, boolean commits) {
         this.setAside = setAside;
         this.routing = routing;
         this.occupancy = new Occupancy(storage, routing.registry());
         this.tickets = new RetryTickets(routing.registry());
-        this.intake = new Intake(routing, time, occupancy, traces, tickets);
+        this.intake = new Intake(routing, time, occupancy, traces, tickets, commits);
     }
 
     /** What turns call. */

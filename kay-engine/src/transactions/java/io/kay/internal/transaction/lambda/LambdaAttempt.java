@@ -329,6 +329,9 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         Invocation call =
                 Invocation.of(registry, system.blocks, to instanceof Spawning ? birthplace() : registry.domain(),
                         to, question);
+        if (sends != null) {
+            sends.requireNoneHeld(call);
+        }
         Outcome outcome = exchange(call);
         EncodedMessage asked = call.question();
         if (question != null && asked != null && UsedRequestIds.isIn(asked) && outcome.kind() == Outcome.Kind.ANSWER) {
@@ -454,7 +457,7 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
     private Response request(Attempt known, @Nullable Invocation call, boolean keeps) {
         long nanosLeft = retries.nanosLeft(time.nanoTime(), time);
         Request request = new Request(known, nanosLeft, retries.patienceNanos(), call, keeps,
-                keeps ? letters() : List.of(), CallSource.ofLambda(domain.routing.tracing()),
+                keeps ? letters() : List.of(), CallSource.ofLambda(domain.routing.tracing(), time),
                 series.options.givesWayLate());
         Duration timeout = keeps ? domain.options.timeout()
                 : domain.options.timeout().dividedBy(10).plusNanos(Math.max(0, nanosLeft));
@@ -492,7 +495,9 @@ public final class LambdaAttempt extends OpenTransaction implements KeySource.Cr
         if (retries.needsPause(time)) {
             var _ = system.await(new CompletableFuture<>(), PAUSE);
         }
-        if (attempt != null && attempt.age() != series.age) {
+        if (last.equals(Setback.TOO_OLD)) {
+            series.age = LambdaProtocol.NO_AGE;
+        } else if (attempt != null && attempt.age() != series.age) {
             series.age = attempt.age();
             series.startOfAge = attempt.start();
         }

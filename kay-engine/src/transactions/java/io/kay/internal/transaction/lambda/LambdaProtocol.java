@@ -56,7 +56,7 @@ final class LambdaProtocol {
                     codec.write(call, out);
                 }
                 out.writeBoolean(keeps);
-                source.write(out);
+                codec.write(source, out);
                 out.writeBoolean(givesWayLate);
             });
         }
@@ -64,7 +64,7 @@ final class LambdaProtocol {
         static Request of(byte[] bytes, NoteCodec codec) {
             return Bytes.parse(bytes, in -> new Request(Attempt.read(in), in.readLong(), in.readLong(),
                     in.readBoolean() ? codec.readInvocation(in) : null, in.readBoolean(), List.of(),
-                    CallSource.read(in), in.readBoolean()));
+                    codec.readSource(in), in.readBoolean()));
         }
     }
 

@@ -4,9 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 import io.kay.Id;
+import io.kay.internal.message.Envelope;
+import io.kay.internal.route.EncodedMessage;
 import io.kay.internal.route.Outbox;
+import io.kay.internal.route.Registry;
 import io.kay.internal.transaction.Attempt;
 import io.kay.internal.transaction.AttemptProgress;
 import io.kay.internal.transaction.CallSource;
@@ -27,6 +31,8 @@ public final class LambdaRoots {
 
     private static final Setback ENDED =
             new Setback(Setback.Kind.CONFLICT, "its own code, or older transactions on the same instances");
+
+    private static final CompletableFuture<?>[] NO_ARRIVALS = {};
 
     private final Site site;
     private final Coordinator coordinator;
@@ -131,8 +137,42 @@ public final class LambdaRoots {
             if (site.readsByLease(transaction.attempt)) {
                 last.complete(done);
             } else {
-                site.afterCommit(() -> last.complete(done));
+                site.afterCommit(() -> afterLetters(() -> last.complete(done)));
             }
+        }
+
+        /**
+         * What the lambda's thread does next must not overtake its letters to other domains. As with a plain send, the
+         * commit has them, so a domain that is away delays the answer only for a while.
+         */
+        private void afterLetters(Runnable answer) {
+            Registry registry = site.routing.registry();
+            CompletableFuture<?>[] arrivals = letters.isEmpty() ? NO_ARRIVALS
+                    : letters.stream()
+                            .map(letter -> Id.domain(Envelope.recipient(EncodedMessage.open(letter), 0)))
+                            .flatMap(to -> registry.others()
+                                    .all()
+                                    .stream()
+                                    .filter(other -> to == other || to == Id.EVERYWHERE))
+                            .distinct()
+                            .filter(other -> !registry.fronts().contains(other))
+                            .map(this::arrivalIn)
+                            .toArray(CompletableFuture<?>[]::new);
+            if (arrivals.length == 0) {
+                answer.run();
+                return;
+            }
+            Future<?> limit = site.services.timers().cancellable(site.domain.options.timeout().dividedBy(4), answer);
+            var _ = CompletableFuture.allOf(arrivals).thenRun(() -> site.turn.mailbox().execute(() -> {
+                limit.cancel(false);
+                answer.run();
+            }, _ -> answer.run(), true));
+        }
+
+        private CompletableFuture<Boolean> arrivalIn(int domain) {
+            CompletableFuture<Boolean> arrival = new CompletableFuture<>();
+            site.domain.streams.whenConfirmed(domain, () -> arrival.complete(true));
+            return arrival;
         }
 
         /** They get a branch of their own, as one of the attempt on this partition has yet to hear the decision. */

@@ -2,7 +2,6 @@ package io.kay.internal.transaction.lambda;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +25,9 @@ import io.kay.internal.route.RegisteredType;
 import io.kay.internal.route.Registry;
 import io.kay.internal.timer.StagedTimers;
 import io.kay.internal.timer.TimerSetter;
+import io.kay.internal.transaction.Invocation;
 import io.kay.internal.transaction.Outcome;
+import io.kay.internal.transaction.Recipient;
 import io.kay.internal.transaction.UsedRequestIds;
 import io.kay.internal.turn.Bytes;
 
@@ -54,17 +55,11 @@ final class LambdaSends implements OpenWork {
     private record Held(Recipient recipient, boolean withBirth) {}
 
     /** The suffix is empty unless a key names the recipient. */
-    @SuppressWarnings("ArrayRecordComponent") // compared by mayBe
-    private record Recipient(long to, byte[] suffix) {
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Address(long to, byte[] suffix) {
 
-        int type() {
-            return Id.type(to);
-        }
-
-        boolean mayBe(Recipient other) {
-            boolean comparable = Id.slot(to) != Id.ALL_SLOTS && Id.slot(other.to) != Id.ALL_SLOTS
-                    && (suffix.length == 0) == (other.suffix.length == 0);
-            return type() == other.type() && (!comparable || (to == other.to && Arrays.equals(suffix, other.suffix)));
+        Recipient named() {
+            return Recipient.of(to, suffix);
         }
     }
 
@@ -79,7 +74,7 @@ final class LambdaSends implements OpenWork {
     public void send(Object to, Message<?> message) {
         requireJoins("A send");
         KeyedRecipient key = keyOf(to);
-        Recipient recipient = recipient(to);
+        Address recipient = recipient(to);
         Input birth = to instanceof KeyedSpawning ? admit(Envelope.SPAWN, recipient.to, key, to) : null;
         Input input =
                 admit(Envelope.MESSAGE, recipient.to, birth == null || key == null ? key : key.afterBirth(), message);
@@ -93,7 +88,7 @@ final class LambdaSends implements OpenWork {
             attempt.requestIds().note(recipient.to, recipient.suffix, sent, message);
         }
         letters.addAll(written);
-        held.add(new Held(recipient, birth != null));
+        held.add(new Held(recipient.named(), birth != null));
     }
 
     private Input admit(byte kind, long to, @Nullable KeyedRecipient key, Object message) {
@@ -145,7 +140,7 @@ final class LambdaSends implements OpenWork {
     @Override
     @SuppressWarnings({"unchecked", "NullAway"}) // the question declares its answer, which is null only for Void
     public <R> CompletableFuture<R> ask(Object to, Question<?, R> question, Duration timeout) {
-        requireNoneHeld("ask", recipient(to), false);
+        requireNoneHeld("ask", recipient(to).named(), false);
         try {
             return CompletableFuture.completedFuture((R) attempt.invoke(to, question));
         } catch (KayException failure) {
@@ -158,16 +153,22 @@ final class LambdaSends implements OpenWork {
         if (registry.possibleRecipient(key) == null) {
             return false;
         }
-        requireNoneHeld("find", recipient(key), true);
+        requireNoneHeld("find", recipient(key).named(), true);
         return true;
     }
 
-    private void requireNoneHeld(String method, Recipient asked, boolean onlyBirths) {
-        if (held.stream().anyMatch(each -> (each.withBirth || !onlyBirths) && each.recipient.mayBe(asked))) {
-            throw new IllegalStateException(
-                    method + " would miss a message that its transaction has sent, as that leaves"
-                            + " with the commit. Make a call in place of the send, or use " + method
-                            + " after the transaction");
+    /** A birth without a key has no earlier messages. */
+    void requireNoneHeld(Invocation call) {
+        if (call.birth() == null || call.suffix().length > 0) {
+            requireNoneHeld("A call", Recipient.of(call.to(), call.suffix()), false);
+        }
+    }
+
+    private void requireNoneHeld(String what, Recipient asked, boolean onlyBirths) {
+        for (Held each : held) {
+            if ((each.withBirth || !onlyBirths) && each.recipient.mayBe(asked)) {
+                throw Recipient.overtaken(what, String.valueOf(registry.typeAnywhere(Id.bits(0, asked.type(), 0, 0))));
+            }
         }
     }
 
@@ -208,9 +209,9 @@ final class LambdaSends implements OpenWork {
         return bytes > MAX_BYTES ? "that has sent more than " + (MAX_BYTES >> 20) + " MiB. Split it" : null;
     }
 
-    private Recipient recipient(Object to) {
+    private Address recipient(Object to) {
         KeyedRecipient key = keyOf(to);
-        return key == null ? new Recipient(((Id<?>) to).bits(), Bytes.NONE) : new Recipient(key.to(), key.suffix());
+        return key == null ? new Address(((Id<?>) to).bits(), Bytes.NONE) : new Address(key.to(), key.suffix());
     }
 
     private @Nullable KeyedRecipient keyOf(Object to) {

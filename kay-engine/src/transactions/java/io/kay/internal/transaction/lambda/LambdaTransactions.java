@@ -150,6 +150,7 @@ public final class LambdaTransactions {
             return outer.runNested(calls);
         }
         domain.requireSupported();
+        ingress.awaitPeersOfBatch();
         Series series = series(options, check);
         series.forcesRepetition = forcesRepetition;
         requireRunning();

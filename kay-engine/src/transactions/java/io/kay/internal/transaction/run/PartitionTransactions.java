@@ -21,11 +21,13 @@ import io.kay.internal.inbox.MessageVisitor;
 import io.kay.internal.lifecycle.TimeSource;
 import io.kay.internal.memory.InstanceStore;
 import io.kay.internal.message.Envelope;
+import io.kay.internal.route.BirthPair;
 import io.kay.internal.route.Operation;
 import io.kay.internal.row.KeyFormat;
 import io.kay.internal.transaction.Attempt;
 import io.kay.internal.transaction.Barriers;
 import io.kay.internal.transaction.Branch;
+import io.kay.internal.transaction.CallOrder;
 import io.kay.internal.transaction.Callees;
 import io.kay.internal.transaction.Coordinator;
 import io.kay.internal.transaction.DomainTransactions;
@@ -88,6 +90,7 @@ public final class PartitionTransactions implements TransactionWork, Transaction
     private final Roots roots;
     final LambdaRoots lambdas;
     private final Callees callees;
+    private final CallOrder order;
     private final IncomingCalls calls;
     private final Participant participant;
     private final ClaimPass claims;
@@ -114,7 +117,8 @@ public final class PartitionTransactions implements TransactionWork, Transaction
         this.firstUse = parts.firstUse();
         this.waiting = roots.waiting;
         this.callees = new Callees(site, parts, unique);
-        this.calls = new IncomingCalls(site, locks, callees, waitlist);
+        this.order = new CallOrder(site, locks, parts.isInBroadcast());
+        this.calls = new IncomingCalls(site, locks, callees, waitlist, order);
         this.participant = new Participant(site, locks, calls, new Installer(site, waitlist, parts.timers()));
         this.lambdas = new LambdaRoots(site, coordinator, participant);
         this.claims = new ClaimPass(site, coordinator);
@@ -131,7 +135,7 @@ public final class PartitionTransactions implements TransactionWork, Transaction
         root.begin();
         if (site.domain.options.inCluster() && site.domain.options.resumes()) {
             // A query that is under way may have read another domain before a transaction of the former owner.
-            turn.transactionChanges(site.services.time().nanoTime());
+            turn.transactionChanges(site.services.time().sequence());
         }
         if (site.store.count() == 0 && !participant.hasRestored()) {
             claims.skip();
@@ -147,7 +151,7 @@ public final class PartitionTransactions implements TransactionWork, Transaction
 
     @Override
     public boolean hasNotes() {
-        return sweepDue || !notes.isEmpty() || anyMigration(MigrationPass::isWoken);
+        return sweepDue || !notes.isEmpty() || site.changes.mayBeReleased() || anyMigration(MigrationPass::isWoken);
     }
 
     private boolean anyMigration(Predicate<MigrationPass> test) {
@@ -196,7 +200,8 @@ public final class PartitionTransactions implements TransactionWork, Transaction
             roots.checkProgress();
             claims.updateMarks();
         }
-        for (int steps = 0; steps < STEPS_OF_TURN && !site.ready.isEmpty(); steps++) {
+        order.review();
+        for (int steps = 0; steps < STEPS_OF_TURN && !site.ready.isEmpty() && !site.changes.holdsCalls(); steps++) {
             turn.runner().standIfWanted();
             site.ready.remove().run();
             receive();
@@ -221,7 +226,7 @@ public final class PartitionTransactions implements TransactionWork, Transaction
         }
         barriers.releaseQueries();
         planSweep();
-        return migrates || !site.ready.isEmpty();
+        return migrates || (!site.ready.isEmpty() && !site.changes.holdsCalls());
     }
 
     private void planSweep() {
@@ -253,7 +258,22 @@ public final class PartitionTransactions implements TransactionWork, Transaction
     @Override
     public boolean blocksInbox() {
         return (roots.jobs() >= MAX_JOBS || waiting.bytes() >= MAX_WAITING_BYTES || roots.isSaturated()
-                || barriers.blocksInbox()) && !calls.needsInbox();
+                || barriers.blocksInbox()) && !needsInbox();
+    }
+
+    /** The jobs that block the inbox may wait for the locks of a call that waits for the inbox. */
+    private boolean needsInbox() {
+        return calls.needsInbox() || (order.awaitsInbox() && roots.isAtStandstill());
+    }
+
+    @Override
+    public boolean awaitsFewMessages() {
+        return order.awaitsFewMessages();
+    }
+
+    @Override
+    public boolean isHeldByViews() {
+        return site.changes.holdsMessages();
     }
 
     // Work that meets a lock
@@ -284,14 +304,21 @@ public final class PartitionTransactions implements TransactionWork, Transaction
     }
 
     @Override
+    public boolean isHeld(int row) {
+        Lock lock = locks.ofRow(row);
+        return lock != null && !lock.holders.isEmpty();
+    }
+
+    @Override
     public boolean mustWait(Block block, int offset, boolean essential) {
         byte kind = Envelope.kind(block, offset);
         if (locks.isEmpty() || !Envelope.isFromUser(kind) || locks.find(locks.nameOfRecipient(block, offset)) == null) {
             return false;
         }
-        return !essential || kind != Envelope.QUESTION
-                || requests.takes(turn.type().handler(Envelope.tag(block, offset)))
-                || new NamedRecipients(site.store).row(block, offset) == InstanceStore.NONE;
+        int asked = essential && BirthPair.isAt(block, offset) ? offset + Envelope.length(block, offset) : offset;
+        return !essential || Envelope.kind(block, asked) != Envelope.QUESTION
+                || requests.takes(turn.type().handler(Envelope.tag(block, asked)))
+                || new NamedRecipients(site.store).row(block, asked) == InstanceStore.NONE;
     }
 
     @Override
@@ -328,7 +355,7 @@ public final class PartitionTransactions implements TransactionWork, Transaction
 
     @Override
     public boolean delaysBroadcast() {
-        return barriers.delaysBroadcast(!calls.needsInbox());
+        return barriers.delaysBroadcast(!(needsInbox() || awaitsFewMessages()));
     }
 
     // The running handler

@@ -14,7 +14,7 @@ import io.kay.cluster.transport.Network.Node;
 final class JGroupsAddresses {
 
     /** Changes with the version of the links, so that machines which could not link do not meet at all. */
-    private static final String KEY = "kay3";
+    private static final String KEY = "kay4";
     /** Name and incarnation. It is text because JGroups prints it in logs and in the names of threads. */
     private static final Pattern VALUE = Pattern.compile("(.+)/(\\p{XDigit}{1,16})");
 

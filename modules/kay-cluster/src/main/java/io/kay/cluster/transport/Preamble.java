@@ -12,7 +12,7 @@ final class Preamble {
 
     private static final int NAME = 'K' << 16 | 'A' << 8 | 'Y';
     /** Raised with each change of what a link carries, as no machine allows for the ways of another release. */
-    private static final byte VERSION = 4;
+    private static final byte VERSION = 5;
     private static final byte ORDER = (byte) (ByteOrder.nativeOrder() == ByteOrder.LITTLE_ENDIAN ? 'L' : 'B');
 
     private Preamble() {}

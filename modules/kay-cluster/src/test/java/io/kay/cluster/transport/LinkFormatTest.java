@@ -18,7 +18,7 @@ import io.kay.internal.link.stream.Frame;
 import io.kay.internal.message.Envelope;
 import io.kay.message.Block;
 
-/** The bytes of version 4 of links, little-endian. Whoever changes them must raise the version in {@link Preamble}. */
+/** The bytes of version 5 of links, little-endian. Whoever changes them must raise the version in {@link Preamble}. */
 class LinkFormatTest {
 
     private static final StreamId STREAM = new StreamId(1, 2, Channel.USER);
@@ -39,14 +39,14 @@ class LinkFormatTest {
     }
 
     @Test
-    void thePreambleStatesVersionFour() {
-        assertThat(hex(Preamble.ours())).isEqualTo("4b4159044c000000");
+    void thePreambleStatesVersionFive() {
+        assertThat(hex(Preamble.ours())).isEqualTo("4b4159054c000000");
     }
 
     @Test
-    void aMachineWithVersionThreeIsRefusedByName() {
-        assertThatThrownBy(() -> Preamble.check(ByteBuffer.wrap(HexFormat.of().parseHex("4b4159034c010000"))))
-                .hasMessageContainingAll("speaks version 3", "this one version 4", "Stop all machines once");
+    void aMachineWithVersionFourIsRefusedByName() {
+        assertThatThrownBy(() -> Preamble.check(ByteBuffer.wrap(HexFormat.of().parseHex("4b4159044c000000"))))
+                .hasMessageContainingAll("speaks version 4", "this one version 5", "Stop all machines once");
     }
 
     @Test

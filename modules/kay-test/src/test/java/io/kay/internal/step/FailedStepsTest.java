@@ -288,7 +288,7 @@ class FailedStepsTest {
         start(builder -> builder.failurePolicy(policy));
 
         assertThat(failureOf(agents.step(agent -> agent.act(deed)))).isInstanceOf(HandlerFailedException.class)
-                .hasMessageContainingAll("with " + DOERS + " failures", "Hatch has found nobody", why);
+                .hasMessageContainingAll("with " + DOERS + " failures", "Hatch was not delivered", why);
         assertThat(done()).isEqualTo(AGENTS);
     }
 
@@ -307,10 +307,11 @@ class FailedStepsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SEND_TO_MISSING_KEY", "SEND_TO_NONE"})
-    void aMessageThatAListenerOfDeadLettersTakesFailsNoStep(Deed deed) throws IOException {
+    void aListenerOfDeadLettersHidesNoFailureOfAStep(Deed deed) throws IOException {
         start(builder -> builder.deadLetters(_ -> {}));
 
-        agents.step(agent -> agent.act(deed)).join();
+        assertThat(failureOf(agents.step(agent -> agent.act(deed))))
+                .hasMessageContaining("with " + DOERS + " failures");
 
         assertThat(done()).isEqualTo(AGENTS);
     }

@@ -27,7 +27,7 @@ class PlantedStepFaultsTest {
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
         SENDS_LEAVE_THE_STEP(0, EARLY, "internal.route.Outbox#touch", "step", ""),
-        REPLY_NOT_AWAITED(0, EARLY, "internal.reply.PendingReply", "waits", "none"),
+        REPLY_NOT_AWAITED(1, EARLY, "internal.reply.PendingReply", "waits", "none"),
         LOCK_NOT_AWAITED(0, EARLY, "internal.transaction.Roots$Queued", "waits", "none"),
         CALLEE_NOT_AWAITED(0, "", "internal.transaction.Participant", "waits", "none"),
         BIRTH_NOT_AWAITED(3, EARLY, "internal.turn.GracePeriodMessages#born", "in", "unchanged"),

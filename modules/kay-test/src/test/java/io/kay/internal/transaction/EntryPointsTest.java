@@ -71,7 +71,7 @@ class EntryPointsTest {
                     Actors REFUSES REFUSES JOINS of(Object) existing(Object) create() create(Consumer) create(Class,Consumer)
                     create(Class,Object,Consumer)
 
-                    Actors INERT INERT INERT type() name() all() here() parse(String) key(Object) find(Object) count()
+                    Actors INERT INERT INERT type() name() all() here() parse(String) key(Object) find(Object) count() countHere()
                     inspect(Id) inspect(KeyAddress) message(Consumer) question(Function) birth(Consumer)
 
                     ActorSystem JOINS JOINS JOINS send(Id,Message) send(KeyAddress,Message) send(KeyedSpawning,Message)

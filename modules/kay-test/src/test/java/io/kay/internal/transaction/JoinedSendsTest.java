@@ -104,8 +104,8 @@ class JoinedSendsTest {
                 assertThat(bed.system.findOrSpawn(Calls.birth(Tally.class, 1L))).isCompletedWithValue(id);
                 assertThat(bed.system.trySpawn(Calls.birth(Tally.class, 1L))).isCompletedExceptionally();
                 assertThat(bed.tallies.find(1L).join()).contains(id);
-                List.of(id, bed.tallies.all(), bed.tallies.here()).forEach(to -> bed.system.send(to, BUMP));
                 assertThat(bed.tallies.of(id).bump()).isOne();
+                List.of(id, bed.tallies.all(), bed.tallies.here()).forEach(to -> bed.system.send(to, BUMP));
             });
             assertThat(bed.tallies.of(1L).count()).isEqualTo(4);
             assertThat(bed.warnings()).isEmpty();

@@ -320,7 +320,8 @@ class OnlineMigrationTest {
             version.set(Stocks.Second.class);
             for (int number = 0; number < 3; number++) {
                 advance(simulation, Duration.ofSeconds(5), Integer.MAX_VALUE);
-                assertThat(domains.all()).allMatch(each -> each.engine().actors(Stocks.Warehouse.class).count() == 0);
+                assertThat(domains.all())
+                        .allMatch(each -> each.engine().actors(Stocks.Warehouse.class).countHere() == 0);
                 domains.all().get(number).stop();
                 domains.all().get(number).resume(number);
             }

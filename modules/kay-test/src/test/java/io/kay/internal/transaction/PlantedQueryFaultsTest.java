@@ -24,7 +24,7 @@ class PlantedQueryFaultsTest {
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
-        CHANGES_ARE_NOT_CHECKED("internal.query.Sight", "check"),
+        CHANGES_ARE_NOT_CHECKED("internal.query.pass.Sight", "check"),
         VIEWS_GET_NO_COPIES("internal.transaction.RowChanges", "keep");
 
         private final Change change;

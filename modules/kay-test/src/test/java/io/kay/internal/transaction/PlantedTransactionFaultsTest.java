@@ -23,15 +23,15 @@ class PlantedTransactionFaultsTest {
     @SuppressWarnings("ImmutableEnumChecker") // nothing changes its fields
     enum Fault {
 
-        NO_GIVING_WAY(0, without("Locks#grant", "woundYounger")),
+        NO_GIVING_WAY(0, without("Locks#grant", "tell")),
         QUEUE_BY_ARRIVAL(0, instead("Lock$Waiter", "comparingLong", "unordered")),
         READS_HOLD_NOTHING(1, instead("IncomingCalls$Incoming#take", "take", "onlyWriters")),
-        MESSAGE_PASSES_PREPARED(120, instead("internal.turn.run.MessageLoop", "mustWait", "unlessPrepared"),
+        MESSAGE_PASSES_PREPARED(164, instead("internal.turn.run.MessageLoop", "mustWait", "unlessPrepared"),
                 instead("RunningRoot#returned", "ofRow", "noLock")),
         VOTE_BEFORE_COMMIT(5, instead("Participant#vote", "sendAfterCommit", "atOnce")),
         READ_VOTE_BEFORE_COMMIT(15, instead("Participant#voteAsReader", "sendAfterCommit", "atOnce")),
         PREPARED_NOT_STORED(5, without("Participant#prepare", "store")),
-        PREPARED_TIMES_OUT(9, instead("Participant#sweep", "voteAgain", "timeOut")),
+        PREPARED_TIMES_OUT(10, instead("Participant#sweep", "voteAgain", "timeOut")),
         NO_SECOND_VOTE(7, without("Participant#sweep", "voteAgain")),
         DECISION_BEFORE_COMMIT(13, instead("Coordinator#tellDecision", "sendAfterCommit", "atOnce")),
         CUT_SPLITS_INSTALLS(6, without("internal.transaction.run.PartitionTransactions", "storeUnread")),
@@ -42,9 +42,9 @@ class PlantedTransactionFaultsTest {
         CAUGHT_REFUSAL_KEEPS_STEPS(0, instead("IncomingCalls$Incoming#finish", "undoneFrom", "unchanged")),
         SECOND_CALL_SEES_ROW(0, instead("IncomingCalls$Incoming", "lastChange", "noChange")),
         CALLEE_SENDS_AT_ONCE(0, instead("IncomingCalls$Incoming#run", "run", "sending")),
-        CANCEL_NOT_PASSED_ON(40, without("IncomingCalls$Incoming#cancel", "releaseOthers")),
-        ORPHAN_NEVER_ASKS(39, without("Participant#sweep", "inquire")),
-        NEAR_HOLD_TIMES_OUT(42, instead("Participant#sweep", "inquire", "timeOut")),
+        CANCEL_NOT_PASSED_ON(52, without("IncomingCalls$Incoming#cancel", "releaseOthers")),
+        ORPHAN_NEVER_ASKS(89, without("Participant#sweep", "inquire")),
+        NEAR_HOLD_TIMES_OUT(54, instead("Participant#sweep", "inquire", "timeOut")),
         CONTENT_NOT_COMPARED(0, without("Frame#call", "isSame")),
         SEED_NOT_KEPT(0, instead("RunningRoot#uuid", "uuid", "fresh")),
         CATCH_ENDS_WAIT(0, instead("RunningRoot#returned", "isSuspended", "never")),
@@ -53,10 +53,10 @@ class PlantedTransactionFaultsTest {
         KEPT_RUN_OUTLIVES_CHANGE(44, instead("Roots$Queued#validRun", "isOvertaken", "never")),
         KEPT_RUN_LOSES_EFFECTS(0, without("KeptRuns#replays", "putBack")),
         KEPT_CALLEE_CLAIMS_NOTHING(0, without("Callees#claim", "claim")),
-        DECISION_NOT_STORED(235, without("Coordinator#restore", "remember")),
+        DECISION_NOT_STORED(250, without("Coordinator#restore", "remember")),
         DECISION_FORGOTTEN_EARLY(9, instead("Participant#commit", "sendAfterCommit", "atOnce")),
-        PROMISED_BIRTH_NOT_AWAITED(25, instead("internal.turn.run.MessageLoop", "isPromised", "never")),
-        PREPARED_NOT_CONVERTED(159,
+        PROMISED_BIRTH_NOT_AWAITED(28, instead("internal.turn.run.MessageLoop", "isPromised", "never")),
+        PREPARED_NOT_CONVERTED(214,
                 instead("internal.storage.image.TransactionsReader$Converted", "ofChange", "unchanged"));
 
         private final long seed;

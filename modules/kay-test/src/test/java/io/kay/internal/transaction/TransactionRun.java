@@ -30,6 +30,7 @@ import org.assertj.core.api.Assertions;
 import io.kay.Actors;
 import io.kay.Id;
 import io.kay.KayException;
+import io.kay.NoSuchInstanceException;
 import io.kay.RefusedException;
 import io.kay.World;
 import io.kay.dispatch.Dependencies;
@@ -105,6 +106,7 @@ final class TransactionRun implements AutoCloseable {
         tight = seed % 8 == 3;
         domains = new CrashingDomains(simulation, seed % 5 == 1 ? 1 : 2 + random.nextInt(2), this::application);
         calls = new LossyCalls(simulation);
+        calls.hurryQueriesIn(domains);
         calls.shareProcess(queries && random.nextInt(3) == 0 ? random.nextInt(2, 4) : 0);
         calls.delayQueries(queries && random.nextInt(4) > 0 ? 0.4 : 0);
         idleCells = !queries ? 0 : random.nextInt(3) == 0 ? MANY_IDLE * domains.all().size() : 1;
@@ -451,7 +453,13 @@ final class TransactionRun implements AutoCloseable {
         pass(Duration.ofSeconds(1));
         engines().forEach(system -> system.send(system.here(Cells.Ballast.class), new Cells.Ballast.Drop()));
         pass(Duration.ofSeconds(80));
-        var _ = await(domains.all().getFirst().engine().parked().retry(_ -> true));
+        // A retry would hide that a message has missed its newborn recipient.
+        var _ = await(domains.all()
+                .getFirst()
+                .engine()
+                .parked()
+                .retry(parked -> !(parked.messageClass().endsWith("Poke")
+                        && parked.causeClass().equals(NoSuchInstanceException.class.getName()))));
         pass(Duration.ofSeconds(10));
         if (queries) {
             endQueries();
@@ -506,7 +514,7 @@ final class TransactionRun implements AutoCloseable {
         readers.wrongResult(end.history()).ifPresent(Assertions::fail);
         assertThat(rows).as("rows").isEqualTo(shown(expected));
         assertThat(effects).as("sends and events").containsExactlyInAnyOrderEntriesOf(expected.effects());
-        assertThat(engines().mapToLong(each -> each.actors(Claim.class).count()).sum()).as("claims")
+        assertThat(engines().mapToLong(each -> each.actors(Claim.class).countHere()).sum()).as("claims")
                 .isEqualTo(expected.claims().size());
         auditLookups(system.actors(Cells.at(upgraded[0], "").type()), expected);
         note(Seen.QUERY_OUTLIVES_DOMAIN, readers.hasOutlivedADomain());

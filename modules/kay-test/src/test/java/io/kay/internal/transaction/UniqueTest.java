@@ -256,7 +256,8 @@ class UniqueTest {
                 while (simulation.step() || simulation.moveToTimer(end)) {
                     assertThat(domains.all().get(domain).engine().panics()).isEmpty();
                 }
-                assertThat(domains.all().stream().mapToLong(each -> each.engine().actors(Claim.class).count()).sum())
+                assertThat(
+                        domains.all().stream().mapToLong(each -> each.engine().actors(Claim.class).countHere()).sum())
                         .isEqualTo(domain == 0 ? 25 : 5);
             }
         }

@@ -124,7 +124,7 @@ class WithoutUndoTest {
             engine.transactions().run(() -> sensors.send("a", sensor -> sensor.add(3)));
             assertThatThrownBy(() -> engine.transactions().run(() -> {
                 sensors.send("a", sensor -> sensor.add(100));
-                sensors.of("a").add(1);
+                sensors.of("b").add(1);
             })).hasMessageContaining("Sensor is called in a transaction, which needs the failure policy undo");
 
             assertThat(sensors.of("a").add(0)).isEqualTo(5);

@@ -19,6 +19,7 @@ import io.kay.index.Explanation;
 import io.kay.query.Group;
 import io.kay.query.Query;
 import io.kay.query.QueryCursor;
+import io.kay.query.QueryParts;
 import io.kay.query.QuerySource;
 import io.kay.query.Row;
 import io.kay.query.Summary;
@@ -109,7 +110,7 @@ record QueryOperations(InstanceOperations instances, List<DomainClient> domains,
                 .limit(limit < 0 ? Long.MAX_VALUE : limit);
         Map<Integer, Set<String>> masks = requireShown(compared(query));
         StateSanitizer sanitizer = instances.sanitizer().whole();
-        QueryCursor<?> cursor = query.cursor();
+        QueryCursor<?> cursor = QueryParts.pageByPage(query);
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         lines.writeBytes(format.head(query.selected()));
         return () -> {

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 
 import io.kay.DeadLetter;
 import io.kay.internal.guard.StoredName;
-import io.kay.internal.route.DeadLetters;
 import io.kay.spring.boot.actuate.endpoint.DeadLettersDescriptor.Letter;
 
 /** Remembers the last dead letters of each domain of this machine for {@link KayEndpoint}. Any thread. */
@@ -32,7 +31,7 @@ public final class RecentDeadLetters {
     public Consumer<DeadLetter> begin(int domain) {
         Ring ring = new Ring();
         domains.put(domain, ring);
-        return (DeadLetters.Onlooker) letter -> ring.add(new Letter(Instant.now(), letter.type(),
+        return letter -> ring.add(new Letter(Instant.now(), letter.type(),
                 letter.key() == null ? letter.recipient().toString() : null,
                 letter.message() instanceof String unreadable ? unreadable
                         : StoredName.of(letter.message().getClass())));

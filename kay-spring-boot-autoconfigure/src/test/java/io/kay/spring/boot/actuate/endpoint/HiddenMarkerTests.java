@@ -25,6 +25,7 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.ScrollPosition;
 import org.springframework.data.domain.Sort;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -32,14 +33,13 @@ import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.JsonNode;
 
 import io.kay.ActorSystem;
-import io.kay.DeadLetter;
 import io.kay.Id;
 import io.kay.KeyAddress;
 import io.kay.city.RunningCity;
 import io.kay.fixtures.Promise;
 import io.kay.fixtures.Slow;
+import io.kay.query.InvalidQueryException;
 import io.kay.repository.KayRepositories;
-import io.kay.spring.boot.autoconfigure.DeadLetterListener;
 
 /** Puts a marker into hidden fields and components, shows all values, and asks each route of {@link MarkerTests}. */
 @Slow
@@ -76,18 +76,11 @@ class HiddenMarkerTests {
         }
     }
 
-    /** With it, a message to a missing key is a dead letter under either policy. */
-    static class Bin implements DeadLetterListener {
-
-        @Override
-        public void onDeadLetter(DeadLetter letter) {}
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"panic", "undo"})
     void theMarkerIsInNoAnswerAndNoLogLine(String policy, @TempDir Path directory, CapturedOutput log)
             throws Exception {
-        try (RunningCity city = new RunningCity(new Class<?>[] {Doors.class, Bin.class},
+        try (RunningCity city = new RunningCity(new Class<?>[] {Doors.class},
                 "kay.packages=com.example.hidden", "kay.workers=1", "kay.partitions=1",
                 "kay.snapshot.directory=" + directory,
                 "kay.failures.policy=" + policy, "management.endpoint.kay.show-values=always",
@@ -118,8 +111,8 @@ class HiddenMarkerTests {
         String parked = "0-0";
         if (parks) {
             parked = await().atMost(Duration.ofMinutes(2))
-                    .until(() -> kay.json("parked").get("parked"), found -> !found.isEmpty())
-                    .get(0)
+                    .until(() -> kay.json("parked").get("parked"), found -> found.size() == 2)
+                    .get(1) // the first is the dead letter
                     .get("id")
                     .asString();
             shown.put("parked", awaitText(kay, "parked/" + parked, "Crack"));
@@ -204,8 +197,13 @@ class HiddenMarkerTests {
 
         Safes safes = KayRepositories.create(system, Safes.class);
         assertThat(safes.findByWeight(NUMBER)).containsExactly(new Safes.Noted(TEXT));
-        assertThat(safes.findAll(ScrollPosition.offset(), Sort.by("note"))).hasSize(1);
-        assertThatThrownBy(() -> safes.findAll(ScrollPosition.keyset(), Sort.by("note")))
+        assertThatThrownBy(() -> safes.findAll(ScrollPosition.offset(), Sort.by("note")))
+                .hasMessageContaining("note is @Hidden, and the order of the result would show its values");
+        assertThatThrownBy(() -> safes.findAll(PageRequest.of(0, 5, Sort.by("weight")), Safes.Noted.class))
+                .isInstanceOf(InvalidQueryException.class)
+                .hasMessageContaining("weight is @Hidden");
+        assertThat(safes.findAllByOrderByNote(ScrollPosition.offset())).hasSize(1);
+        assertThatThrownBy(() -> safes.findAllByOrderByNote(ScrollPosition.keyset()))
                 .hasMessageContaining("note is @Hidden, and a keyset position would carry its values");
     }
 }

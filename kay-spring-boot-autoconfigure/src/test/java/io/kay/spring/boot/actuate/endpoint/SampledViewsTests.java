@@ -26,7 +26,7 @@ class SampledViewsTests {
     @ParameterizedTest
     @CsvSource({"servlet, always, marker", "reactive, never, ******"})
     void eachViewShowsTheTrafficAndObeysMasking(String stack, String show, String shown) throws Exception {
-        try (RunningCity zoo = new RunningCity(new Class<?>[] {HiddenMarkerTests.Bin.class},
+        try (RunningCity zoo = new RunningCity(new Class<?>[0],
                 "kay.packages=io.kay.parrots",
                 "spring.main.web-application-type=" + stack, "management.endpoint.kay.show-values=" + show)) {
             ActorSystem system = zoo.system();
@@ -62,7 +62,9 @@ class SampledViewsTests {
     }
 
     private static void assertTraffic(RunningCity zoo) throws Exception {
-        assertThat(zoo.json(KAY + "rates").at("/types/0/handled")).anyMatch(rate -> rate.asDouble() > 0);
+        assertThat(zoo.json(KAY + "rates").get("types")).filteredOn(type -> type.toString().contains("\"Parrot\""))
+                .singleElement()
+                .satisfies(parrots -> assertThat(parrots.get("handled")).anyMatch(rate -> rate.asDouble() > 0));
         assertThat(zoo.json(KAY + "flow").get("edges")).anySatisfy(edge -> {
             assertThat(edge.get("from").toString()).isEqualTo("{\"kind\":\"ACTOR\",\"type\":\"Parrot\"}");
             assertThat(edge.get("message").asString()).isEqualTo(Parrot.Repeat.class.getName());

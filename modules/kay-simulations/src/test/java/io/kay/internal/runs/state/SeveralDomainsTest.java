@@ -123,7 +123,7 @@ class SeveralDomainsTest {
             assertThat(Models.shown(system)).isEqualTo(expected);
             for (ClusteredSystem machine : MACHINES) {
                 Actors<Town> towns = machine.system().actors(Town.class);
-                assertThat(towns.count()).isPositive();
+                assertThat(towns.countHere()).isPositive();
                 IntStream.range(0, 90).forEach(town -> assertThat(towns.find("town " + town).join()).isPresent());
             }
 

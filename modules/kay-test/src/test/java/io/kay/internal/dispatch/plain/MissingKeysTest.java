@@ -31,7 +31,7 @@ import io.kay.test.ActorTestKitBuilder;
 
 /** Under the policy undo, a message to a key that nobody has is not lost. */
 @Slow
-@Promise(page = "docs/failures.md#parked-messages", value = "A message to a key that nobody has is parked")
+@Promise(page = "docs/failures.md#when-nobody-takes-a-message", value = "A message to a key that nobody has is parked")
 class MissingKeysTest {
 
     @ActorType
@@ -98,7 +98,7 @@ class MissingKeysTest {
             kay.retryParked(_ -> true);
             kay.run();
             assertThat(names).allMatch(name -> purses.of(name).balance() == 11);
-            assertThat(kay.deadLetters()).isEmpty();
+            assertThat(kay.deadLetters()).hasSize(4);
         }
     }
 
@@ -107,24 +107,24 @@ class MissingKeysTest {
         try (ActorTestKit kay = test.inOrder()) {
             withAnn(kay).send("bbo", purse -> purse.credit(1));
 
-            assertThatThrownBy(kay::run).hasStackTraceContaining("No Purse has the key");
+            assertThatThrownBy(kay::run).hasStackTraceContaining("no Purse has its key");
         }
     }
 
     @Test
-    void aListenerTakesItInstead() {
+    void aListenerOnlyObserves() {
         List<DeadLetter> heard = new ArrayList<>();
-        try (ActorTestKit kay = test.settings(builder -> builder.deadLetters(heard::add)).inOrder()) {
+        try (ActorTestKit kay = test.settings(builder -> builder.deadLetters(heard::add)).inOrder().allowFailures()) {
             withAnn(kay).of("ann").pay("bbo", 30);
             kay.run();
 
             assertThat(heard).singleElement().matches(letter -> String.valueOf(letter.key()).contains("bbo"));
-            assertThat(kay.parked()).isEmpty();
+            assertThat(kay.parked()).hasSize(1);
         }
     }
 
     @Test
-    void messagesOfTimersAndToDeadIdsStayDeadLetters() {
+    void withoutCommitsMessagesOfTimersAndToDeadIdsAreNotParked() {
         try (ActorTestKit kay = test.machines(3).inOrder()) {
             Actors<Purse> purses = withAnn(kay);
             List.of("bob", "cy", "di", "ed").forEach(purses.of("ann")::payEachSecond);

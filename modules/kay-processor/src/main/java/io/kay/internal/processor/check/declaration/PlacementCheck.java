@@ -194,8 +194,9 @@ public final class PlacementCheck implements Check<List<TypeElement>> {
                     !mirrors.has(owner, Names.ACTOR_TYPE) || mirrors.has(owner, KEEP_HISTORY),
                     "a type with a history; add @KeepHistory to " + Names.display(owner)));
             case "ExpireWhenIdle", "UniqueTogether" -> unless(mayBeActor(owner), "an actor type; move it there");
-            case "OnFailure" -> unless(mayBeActor(owner) && owner.getKind().isClass() && !isInPages(owner),
-                    "an actor type on the server, or its superclass; move it there");
+            case "OnFailure", "DropsDeadLetters" ->
+                unless(mayBeActor(owner) && owner.getKind().isClass() && !isInPages(owner),
+                        "an actor type on the server, or its superclass; move it there");
             case "KeepHistory", "KeepArguments" -> unless(mirrors.has(owner, Names.ACTOR_TYPE) && !isInPages(owner),
                     "the class of an actor type on the server, and is not inherited; move it there");
             case "ConvertedBy" -> unless(!(isService(owner) || isConverter(owner)) || hasTransactions(owner)

@@ -14,6 +14,9 @@ interface Bank {
     /** Moves one cent, and returns when that is durable. */
     void transfer(int from, int to) throws SQLException;
 
+    /** Writes one balance without changing it, and returns when that is durable. */
+    void rewrite(int account) throws SQLException;
+
     long[] balances(int accounts) throws SQLException;
 
     /** Of all balances, by one query. */

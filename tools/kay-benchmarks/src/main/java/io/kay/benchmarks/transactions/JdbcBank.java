@@ -48,6 +48,16 @@ final class JdbcBank implements Bank {
     }
 
     @Override
+    public void rewrite(int account) throws SQLException {
+        try (Connection connection = pool.getConnection(); PreparedStatement update =
+                connection.prepareStatement("update account set balance = balance where number = ?")) {
+            update.setInt(1, account);
+            update.executeUpdate();
+            connection.commit();
+        }
+    }
+
+    @Override
     public long[] balances(int accounts) throws SQLException {
         long[] balances = new long[accounts];
         try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement();

@@ -46,6 +46,11 @@ final class KayBank implements Bank {
     }
 
     @Override
+    public void rewrite(int account) {
+        accounts.existing(code(account)).book(0);
+    }
+
+    @Override
     public long[] balances(int count) {
         return IntStream.range(0, count)
                 .mapToObj(account -> accounts.ask(code(account), Account::balance))

@@ -25,7 +25,7 @@ final class Payers implements ResidentJvm.Commands {
     private static final int HOT_ACCOUNTS = 8;
 
     enum Command {
-        START, RUN, RESET, LATENCY, AUDIT, BEGIN_SUMS, END_SUMS, SUM_LATENCY, WRONG_SUMS
+        START, RUN, CALL, RESET, LATENCY, AUDIT, BEGIN_SUMS, END_SUMS, SUM_LATENCY, WRONG_SUMS
     }
 
     /** Between which accounts the money moves. */
@@ -62,7 +62,8 @@ final class Payers implements ResidentJvm.Commands {
                 bank.open(received.length());
                 yield 0;
             }
-            case RUN -> run(Objects.requireNonNull(bank), Pairs.valueOf(words[1]), Integer.parseInt(words[2]));
+            case RUN, CALL -> run(Objects.requireNonNull(bank), Command.valueOf(words[0]), Pairs.valueOf(words[1]),
+                    Integer.parseInt(words[2]));
             case RESET -> {
                 latencies.clear();
                 yield 0;
@@ -87,7 +88,7 @@ final class Payers implements ResidentJvm.Commands {
         };
     }
 
-    private long run(Bank called, Pairs pairs, int millis) throws Exception {
+    private long run(Bank called, Command work, Pairs pairs, int millis) throws Exception {
         int step = pairs == Pairs.IN_BRANCH || pairs == Pairs.HOT_IN_BRANCH ? Bank.BRANCHES : 1;
         int choices = pairs == Pairs.HOT || pairs == Pairs.HOT_IN_BRANCH ? HOT_ACCOUNTS : received.length() / step;
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -100,9 +101,13 @@ final class Payers implements ResidentJvm.Commands {
                 int first = random.nextInt(choices);
                 int from = branch + step * first;
                 int to = branch + step * ((first + random.nextInt(1, choices)) % choices);
-                called.transfer(from, to);
-                received.decrementAndGet(from);
-                received.incrementAndGet(to);
+                if (work == Command.CALL) {
+                    called.rewrite(from);
+                } else {
+                    called.transfer(from, to);
+                    received.decrementAndGet(from);
+                    received.incrementAndGet(to);
+                }
                 long before = now;
                 now = System.nanoTime();
                 nanos.add(now - before);

@@ -18,7 +18,10 @@ import io.kay.benchmarks.stores.Site;
 import io.kay.benchmarks.transactions.Payers.Command;
 import io.kay.benchmarks.transactions.Payers.Pairs;
 
-/** What transfers and a loop of sums cost each other, and whether the sums are exact. One side runs after the other. */
+/**
+ * What transfers and a loop of sums cost each other, and whether the sums are exact. One side runs after the other. With
+ * {@code --case=calls}, each transfer is a plain call to one account instead.
+ */
 public final class SumTable {
 
     /** Accounts, milliseconds of each part of a round, the rounds to warm up, and those that count. */
@@ -40,6 +43,7 @@ public final class SumTable {
         if (sides.isEmpty()) {
             throw new IllegalArgumentException("No side matches " + arguments + "; use --side=kay or --side=JDBC");
         }
+        Command work = options.cases().pattern().equals("calls") ? Command.CALL : Command.RUN;
         StringBuilder section = new StringBuilder(String.format(Locale.ROOT, """
                 ## Sums in a loop beside 64 clients that transfer
 
@@ -56,7 +60,7 @@ public final class SumTable {
                 var _ = process.ask(Command.START, domains, site.url(), site.directory(), scale.count());
                 List<Round> rounds = new ArrayList<>();
                 while (rounds.size() < scale.warmups() + scale.repeats()) {
-                    rounds.add(round(process, scale.rounds()));
+                    rounds.add(round(process, work, scale.rounds()));
                 }
                 section.append(line(TransactionTable.label(domains), rounds, scale.warmups()));
             }
@@ -64,8 +68,8 @@ public final class SumTable {
         return section.toString();
     }
 
-    private static Round round(ResidentJvm process, int millis) throws IOException, InterruptedException {
-        Transfers transfersAlone = transfer(process, millis);
+    private static Round round(ResidentJvm process, Command work, int millis) throws IOException, InterruptedException {
+        Transfers transfersAlone = transfer(process, work, millis);
         var _ = process.ask(Command.BEGIN_SUMS);
         Thread.sleep(millis / 2);
         Sums sumsAlone = endSums(process);
@@ -73,14 +77,14 @@ public final class SumTable {
             throw new IllegalStateException("A sum is wrong although nobody transfers");
         }
         var _ = process.ask(Command.BEGIN_SUMS);
-        Transfers transfers = transfer(process, millis);
+        Transfers transfers = transfer(process, work, millis);
         return new Round(transfersAlone, sumsAlone, transfers, endSums(process));
     }
 
-    private static Transfers transfer(ResidentJvm process, int millis) throws IOException {
+    private static Transfers transfer(ResidentJvm process, Command work, int millis) throws IOException {
         var _ = process.ask(Command.RESET);
         long start = System.nanoTime();
-        long count = process.ask(Command.RUN, Pairs.ANY, millis);
+        long count = process.ask(work, Pairs.ANY, millis);
         return new Transfers(1e9 * count / (System.nanoTime() - start), process.ask(Command.LATENCY, Pairs.ANY, 100));
     }
 

@@ -65,7 +65,7 @@ public final class QueryProtocol {
 
     private QueryProtocol() {}
 
-    /** @param version the fingerprint of the {@link TypeVersion} for which it is meant */
+    /** The version is the fingerprint of the {@link TypeVersion} for which it is meant. */
     public static byte[] request(String type, Plan plan, Sight sight, Terms terms, List<Integer> domains,
             long version) {
         Scope scope = plan.scope();

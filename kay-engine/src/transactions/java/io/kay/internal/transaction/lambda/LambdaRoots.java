@@ -153,7 +153,7 @@ public final class LambdaRoots {
                             .flatMap(to -> registry.others()
                                     .all()
                                     .stream()
-                                    .filter(other -> to == other || to == Id.EVERYWHERE))
+                                    .filter(other -> to.equals(other) || to == Id.EVERYWHERE))
                             .distinct()
                             .filter(other -> !registry.fronts().contains(other))
                             .map(this::arrivalIn)

@@ -442,8 +442,9 @@ final class TransactionRun implements AutoCloseable {
 
     private void settle() {
         if (calm) {
-            var _ = run(MAX_STEPS);
-
+            do { // messages may wait for a query whose calls are delayed, but nothing may wait for a timeout
+                var _ = run(MAX_STEPS);
+            } while (calls.deliverQueries());
             requireEnded();
         }
         queriesLeft = 0;

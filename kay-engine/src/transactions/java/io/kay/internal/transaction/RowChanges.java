@@ -87,10 +87,13 @@ public final class RowChanges implements InstanceStore.Observer {
         return awaitsRead;
     }
 
-    /** Whether views have changed that the partition may have waited for. Also after its owner has released it. */
+    /**
+     * Whether views have changed that the partition may have waited for, or calls are ready that no view holds any more.
+     * Also after its owner has released it.
+     */
     @SuppressWarnings("ReferenceEquality") // as above
     public boolean mayBeReleased() {
-        return waits && known != views.begun();
+        return (waits && known != views.begun()) || (!held && !site.ready.isEmpty());
     }
 
     /** Only a transaction changes a row whose lock is held, and only its decision says which views miss it. */

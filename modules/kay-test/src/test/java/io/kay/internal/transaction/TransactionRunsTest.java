@@ -28,6 +28,13 @@ class TransactionRunsTest {
         Seeds.of(TransactionRunsTest.class, 1, 8).forEach(TransactionRun::runWithQueries);
     }
 
+    /** In this run, a partition ends a turn with calls that are ready, and gets no other work. */
+    @Test
+    @Slow
+    void noCallWaitsForATimeoutAfterAViewHasReleasedItsPartition() throws IOException {
+        assertThat(TransactionRun.runWithQueries(5000)).isNotEmpty();
+    }
+
     @Test
     @Slow
     void theRunsComeAcrossEachKindOfTrouble() throws IOException {
